@@ -15,6 +15,7 @@ import (
 	"thuky/data/demo"
 	"thuky/data/fault"
 	"thuky/data/fixture"
+	"thuky/data/place"
 	"thuky/data/standby"
 	"thuky/meeting"
 )
@@ -30,7 +31,7 @@ type laptop struct {
 func newLaptop(t *testing.T) *laptop {
 	t.Helper()
 	be := Backend{Keeper: backup.NewKeeper(newStore(t)), Out: t.TempDir()}
-	return &laptop{t: t, Backend: be, catchUp: be.Standby()}
+	return &laptop{t: t, Backend: be, catchUp: NewMirror(be, place.Drives).Sync}
 }
 
 // startMeeting creates a running meeting, with stick as the second backup
@@ -98,7 +99,7 @@ func TestStandby_AnotherLaptopContinuesFromStick(t *testing.T) {
 	}
 	second.recordAndSync("hai")
 	second.checkFileIsCurrent(files[0])
-	first.catchUp = first.Standby() // restart, with nothing that the stick lacks
+	first.restartMirror() // restart, with nothing that the stick lacks
 	_, err = first.catchUp()
 	must(t, err)
 	if files, err := filepath.Glob(filepath.Join(stick, "*.thuky")); err != nil || len(files) != 1 {
@@ -164,7 +165,7 @@ func BenchmarkAppendWithStandby(b *testing.B) {
 				must(b, be.Backup(backup.Placing))
 			}
 			var busy time.Duration
-			catchUp := be.Standby()
+			catchUp := NewMirror(be, place.Drives).Sync
 			second := standby.Keep(s.Changes, func() (time.Duration, error) {
 				took, err := catchUp()
 				busy = max(busy, took)
@@ -225,7 +226,7 @@ func TestStandby_UpdatesClosedMeeting(t *testing.T) {
 	l.recordAndSync("một")
 	must(t, os.Rename(stick, stick+"-out"))
 	l.closeMeeting()
-	l.catchUp = l.Standby()
+	l.restartMirror()
 	_, _ = l.catchUp() // start without the stick
 	must(t, os.Rename(stick+"-out", stick))
 	_, err := l.catchUp()
@@ -298,3 +299,6 @@ func TestStandby_CopiesBackupOfOverwrittenFile(t *testing.T) {
 		}
 	}
 }
+
+// restartMirror replaces the mirror of l, as a restart of the program does.
+func (l *laptop) restartMirror() { l.catchUp = NewMirror(l.Backend, place.Drives).Sync }

@@ -11,9 +11,3 @@ import (
 func Open(path string) (*store.Store, error) {
 	return store.OpenWith(path, store.Options{Create: true, Newest: backup.Newest})
 }
-
-// OpenReadOnly opens the database at path for reading. If the file is missing,
-// the error names its newest backup.
-func OpenReadOnly(path string) (*store.Store, error) {
-	return store.OpenWith(path, store.Options{ReadOnly: true, Newest: backup.Newest})
-}

@@ -19,7 +19,7 @@ import (
 func TestOpenSource_ReadsEmptyFileAsNoMeetings(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "empty.db")
 	writeFile(t, path, nil)
-	_, err := OpenReadOnly(path)
+	_, err := openReadOnly(path)
 	checkError(t, err, fault.ErrNoDatabase)
 	from, closer, err := live.OpenSource(path)
 	must(t, err)

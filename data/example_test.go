@@ -39,14 +39,14 @@ func TestManual_ExampleFilesWork(t *testing.T) {
 	if err != nil || len(members.Rows) != 2 || len(members.Rows[0].Problems)+len(members.Rows[1].Problems) > 0 {
 		t.Errorf("members.csv: %+v, %v", members.Rows, err)
 	}
-	v, err := ballots.CountFiles(filepath.Join(dir, "ballots.csv"), filepath.Join(dir, "rule.json"))
+	v, err := ballots.Layout{}.CountFiles(filepath.Join(dir, "ballots.csv"), filepath.Join(dir, "rule.json"))
 	if err != nil {
 		t.Fatalf("ballots.csv: %v", err)
 	}
 	if !slices.Equal(v.Elected, []string{"Ann"}) || v.Open != 1 || v.Names[0].Needed != 3 || v.Invalid != 2 {
 		t.Errorf("ballots.csv: %+v", v)
 	}
-	v, err = ballots.CountFiles(filepath.Join(dir, "grades.csv"), filepath.Join(dir, "grades.json"))
+	v, err = ballots.Layout{}.CountFiles(filepath.Join(dir, "grades.csv"), filepath.Join(dir, "grades.json"))
 	must(t, err)
 	grades, err := graded.DecodeCandidateGrades(v.Verdict)
 	must(t, err)

@@ -46,7 +46,7 @@ func TestFullDisk_LosesNoEvent(t *testing.T) {
 			must(t, s.Reopen())
 		}
 	}
-	if err := s.BackupFile(filepath.Join(disk, "backup.db")); !errors.Is(err, fault.ErrFull) {
+	if err := store.BackupFile(s, filepath.Join(disk, "backup.db")); !errors.Is(err, fault.ErrFull) {
 		t.Errorf("a backup onto the full disk: %v", err)
 	}
 	if names, err := os.ReadDir(disk); err != nil || len(names) != 1 {
@@ -106,7 +106,7 @@ func TestOpen_ReportsReadOnlyMedium(t *testing.T) {
 	checkError(t, err, fault.ErrReadOnly)
 	_, err = Open(filepath.Join(disk, "new", "thuky.db"))
 	checkError(t, err, fault.ErrReadOnly)
-	r, err := OpenReadOnly(path)
+	r, err := openReadOnly(path)
 	must(t, err)
 	checkRecord(t, r, "m", events)
 	must(t, r.Close())

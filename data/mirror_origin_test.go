@@ -79,7 +79,7 @@ func TestOrigin_GetsOnlyItsMeeting(t *testing.T) {
 			if choosesAt == "after" {
 				must(t, lender.ChooseSecondLocation(own))
 			}
-			lender.catchUp = lender.Standby() // restart
+			lender.restartMirror() // restart
 			must(t, lender.Backup("closing"))
 			lender.recordAndSync("second")
 
@@ -118,7 +118,7 @@ func TestOrigin_IsMissedOnlyIfItsMeetingChanges(t *testing.T) {
 	must(t, os.MkdirAll(l.stick, 0o700))
 	must(t, newLaptop(t).ChooseSecondLocation(l.stick))
 
-	lender.catchUp = lender.Standby()
+	lender.restartMirror()
 	_, err := lender.catchUp()
 	must(t, err)
 

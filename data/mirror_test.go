@@ -395,7 +395,7 @@ func TestSync_UsesLegacyStickAtItsPath(t *testing.T) {
 		starts.Go(func() { _, _ = backup.Locate(l.Keeper, func() []string { return nil }) })
 	}
 	starts.Wait()
-	l.catchUp = l.Standby()
+	l.restartMirror()
 	l.recordAndSync("after the upgrade")
 	l.checkFileIsCurrent(onlyHandoverFile(t, stick))
 }

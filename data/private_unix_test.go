@@ -19,6 +19,7 @@ import (
 	"thuky/data/fault"
 	"thuky/data/live"
 	"thuky/data/place"
+	"thuky/data/store"
 	"thuky/meeting/seeded"
 )
 
@@ -57,7 +58,7 @@ func TestPermissions_EveryFileIsPrivate(t *testing.T) {
 	must(t, err)
 	t.Setenv("HOME", filepath.Join(home, "chosen")) // inside the folder that is checked below
 	must(t, place.Preferences{Lang: "en"}.Save())
-	must(t, s.BackupFile(filepath.Join(home, "b.db")))
+	must(t, store.BackupFile(s, filepath.Join(home, "b.db")))
 	must(t, archive.WriteFile(filepath.Join(home, "m.jsonl"), demo.ID, events))
 	_, err = Restore(filepath.Join(home, "restored", "thuky.db"), filepath.Join(home, "m.jsonl"))
 	must(t, err)

@@ -73,7 +73,7 @@ func TestRestore_ImportsSalvageUpToFirstGap(t *testing.T) {
 	if !fault.Misused(err) || !strings.Contains(messages[lang.English], "lacks the first event") {
 		t.Error(err)
 	}
-	if _, err := OpenReadOnly(db); !errors.Is(err, fault.ErrNoDatabase) {
+	if _, err := openReadOnly(db); !errors.Is(err, fault.ErrNoDatabase) {
 		t.Errorf("a database was made: %v", err)
 	}
 }

@@ -85,7 +85,7 @@ func TestRestore_RoundTripsAnySession(t *testing.T) {
 		must(t, archive.WriteFile(first, "m", events))
 		id, err := Restore(db, first)
 		must(t, err)
-		s, err := OpenReadOnly(db)
+		s, err := openReadOnly(db)
 		must(t, err)
 		restored, err := s.Events(id)
 		must(t, err)

@@ -36,7 +36,7 @@ var openingKinds = map[string]error{
 // printOpenResults opens a database for writing and then for reading, and
 // prints each result.
 func printOpenResults(args []string) error {
-	for _, open := range []func(string) (*store.Store, error){Open, OpenReadOnly} {
+	for _, open := range []func(string) (*store.Store, error){Open, openReadOnly} {
 		s, err := open(args[0])
 		result := "opened"
 		if err != nil {
@@ -96,7 +96,7 @@ func printWriteErrors(args []string) (err error) {
 	_, _, exportErr := export.Office{}.Meeting(&meeting.Meeting{}, args[0], nil, nil, nil)
 	for _, err := range []error{
 		archive.WriteFile(filepath.Join(args[0], "m.jsonl"), "m", makeChain(meeting.Event{}, 1, "")),
-		s.BackupFile(filepath.Join(args[0], "b.db")),
+		store.BackupFile(s, filepath.Join(args[0], "b.db")),
 		exportErr,
 	} {
 		messages, ok := lang.Sentence(err)

@@ -78,7 +78,7 @@ func TestVerifyIn_FailsWithLostMetaPage(t *testing.T) {
 		copy(raw[head*os.Getpagesize()+pages.HeaderSize:], "rot")
 		corrupt := filepath.Join(t.TempDir(), "thuky.db")
 		must(t, os.WriteFile(corrupt, raw, 0o600))
-		r, err := OpenReadOnly(corrupt)
+		r, err := openReadOnly(corrupt)
 		must(t, err)
 		valid := 0
 		err = VerifyIn(r, "", func(archive.Verified) error { valid++; return nil })

@@ -10,7 +10,6 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
-	"thuky/meeting/tally"
 )
 
 // Measure is what determines a member's number of votes, such as shares or
@@ -458,14 +457,6 @@ func formatDecimal(n int64, decimals int, groupSeparator, decimalMark string) st
 		return "-" + text
 	}
 	return text
-}
-
-// FormatPercentage formats part as a percentage of whole in the language l, rounded
-// to two decimals: "56,67%" or "80%". It never rounds down to 0% or up to 100%.
-// It returns "" if whole is not positive. For a share that has a threshold, use
-// [tally.ShareOf].
-func FormatPercentage(l lang.Lang, part, whole Votes) string {
-	return tally.ShareOf(part, whole).Format(l)
 }
 
 var (

@@ -221,37 +221,17 @@ func TestUnitYear(t *testing.T) {
 	}
 }
 
-// TestUnitNames_FollowsRenames covers renaming and recorded former names, in
-// both directions and across several meetings.
-func TestUnitNames_FollowsRenames(t *testing.T) {
-	year := func(change ...Body) *Meeting {
-		r := newHarness(t)
-		r.do(append([]Body{Created{defaultSetup()}}, change...)...)
-		return r.m
-	}
-	old := year()
-	renamed := year(UnitChanged{NewUnit{ID: "u5", Name: "Cục Chuyển đổi số"}})
-	listed := year(UnitRemoved{"u5"}, RosterImported{
-		Units: []RosterUnit{{ID: "u9", Name: "Trung tâm Dữ liệu", Phone: "024 1080", Formerly: "CỤC CHUYỂN ĐỔI SỐ"}},
+func TestFind_MatchesFormerName(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, UnitRemoved{"u5"}, RosterImported{
+		Units: []RosterUnit{{ID: "u9", Name: "Trung tâm Dữ liệu", Formerly: "CỤC CHUYỂN ĐỔI SỐ"}},
 	})
-	all := []*Meeting{old, renamed, listed}
-	for i, unit := range []string{"Cục Công nghệ thông tin", "cục chuyển đổi số", "Trung tâm Dữ liệu"} {
-		names := UnitNames(unit, all)
-		for j, m := range all {
-			y := m.UnitYear(names...)
-			if want := []ID{"u5", "u5", "u9"}[j]; y == nil || y.Unit.ID != want {
-				t.Errorf("%s in year %d of the list is %+v; names %q", unit, j, y, names)
-			}
-		}
-		if got, wantFound := Find(all[2], unit), i > 0; (len(got) > 0) != wantFound {
+	for unit, want := range map[string]bool{
+		"Cục Công nghệ thông tin": false, "cục chuyển đổi số": true, "Trung tâm Dữ liệu": true,
+	} {
+		if got := Find(r.m, unit); (len(got) > 0) != want {
 			t.Errorf("%s: %+v", unit, got)
 		}
-	}
-	if y := old.UnitYear(UnitNames("Thanh tra Bộ", all)...); y.Unit.ID != "u4" {
-		t.Errorf("another unit: %+v", y.Unit)
-	}
-	if u := listed.Unit("u9"); u.Formerly == "" || len(UnitNames("Sở Nội vụ", all)) != 1 {
-		t.Errorf("%+v", u)
 	}
 }
 

@@ -337,25 +337,3 @@ func (b ProposedElectionsRemoved) apply(m *Meeting, e Event) {
 		ElectionRemoved{id}.apply(m, e)
 	}
 }
-
-// UnusedElections returns the event payload that removes the meeting type's elections
-// and awards if the given items replace its agenda. It lists those that the secretary
-// has neither changed nor used, unless the items include nominations or a ballot.
-//
-// Deprecated: [Meeting.EventsToSetPlan] removes those that a new agenda does not need.
-func (m *Meeting) UnusedElections(agenda []NewItem) (b ProposedElectionsRemoved) {
-	holdsElections := slices.ContainsFunc(agenda, func(it NewItem) bool {
-		return it.Type == Balloting || it.Type == Nomination
-	})
-	if holdsElections || m.Footing(DefaultElections, "") != OnlyProposed {
-		return b
-	}
-	b.With = true
-	for _, t := range m.Elections {
-		untouched := slices.ContainsFunc(m.initialSetup().Elections, t.equal) && len(t.Nominees) == 0 && t.verb == ""
-		if untouched && (ElectionRemoved{t.ID}).check(m, time.Time{}) == nil {
-			b.Elections = append(b.Elections, t.ID)
-		}
-	}
-	return b
-}

@@ -30,7 +30,8 @@ func init() {
 	goldenRecords["every-default"] = func(r *harness) {
 		setup := defaultSetup()
 		r.do(Created{setup}, olderDefaults(), AgendaPlanned{setup.Items[:2]})
-		r.do(r.m.UnusedElections(nil), ItemBegun{"i1"}, UnitsMarked{[]ID{"u1"}, Absent})
+		r.do(ProposedElectionsRemoved{Elections: []ID{"state"}, With: true})
+		r.do(ItemBegun{"i1"}, UnitsMarked{[]ID{"u1"}, Absent})
 		first := defaults[:len(defaults)-2] // those of version 1
 		r.do(DefaultsMarked{Confirmed: first, Of: "u1", With: true}, DefaultsMarked{Proposed: first}, Closed{})
 	}

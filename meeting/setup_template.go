@@ -445,11 +445,6 @@ func mustDecodeTOML(text []byte, into any) {
 	}
 }
 
-// StandardAgenda returns the default agenda of a conference that reviews the
-// given year at its end. Each item's ID is the given prefix followed by a
-// number.
-func StandardAgenda(prefix string, year int) []NewItem { return Templates()[0].Agenda(prefix, year) }
-
 // LanguageIn returns the regional variant of a language for the time zone of
 // the given time. English is American from Hawaii to the US east coast, and
 // British elsewhere.

@@ -412,7 +412,7 @@ func TestInterestedCounted_RefusesMoreThanVotersHave(t *testing.T) {
 func TestFormatShare_NeverRoundsToAllOrNothing(t *testing.T) {
 	const whole = 8_000_000_000
 	for part, want := range map[Votes]string{0: "0%", 100: "0.01%", whole - 100: "99.99%", whole: "100%"} {
-		if got := FormatPercentage(lang.English, part, whole); got != want {
+		if got := tally.ShareOf(part, whole).Format(lang.English); got != want {
 			t.Errorf("%d is %s, want %s", part, got, want)
 		}
 	}

@@ -29,9 +29,6 @@ type Keeper struct {
 // NewKeeper returns a Keeper for s.
 func NewKeeper(s *store.Store) *Keeper { return &Keeper{Store: s, rescues: map[string]error{}} }
 
-// Keep is an older name for [NewKeeper].
-func Keep(s *store.Store) *Keeper { return NewKeeper(s) }
-
 // Source returns the store, for reading.
 func (k *Keeper) Source() store.Source { return k.Store }
 

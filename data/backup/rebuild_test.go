@@ -37,7 +37,7 @@ func TestKeeper_RefusesWritesToOverwrittenFile(t *testing.T) {
 		"an older copy":    func(_ *testing.T, _ *Keeper, older []byte) []byte { return older },
 		"a backup of today": func(t *testing.T, d *Keeper, _ []byte) []byte {
 			path := filepath.Join(t.TempDir(), "b.db")
-			must(t, d.BackupFile(path))
+			must(t, store.BackupFile(d.Store, path))
 			return readFile(t, path)
 		},
 		"nothing":   func(*testing.T, *Keeper, []byte) []byte { return nil },
@@ -153,7 +153,7 @@ func TestRebuild_StartsFromMatchingBackup(t *testing.T) {
 	must(t, d.Backup("opening"))
 	other := newStore(t) // a database that once had the same path
 	appendAll(t, other, "m", makeChain(meeting.Event{}, 12, "other"))
-	must(t, other.BackupFile(filepath.Join(Folder(d.Path()), "thuky-000009-20990101T000000-closing.db")))
+	must(t, store.BackupFile(other, filepath.Join(Folder(d.Path()), "thuky-000009-20990101T000000-closing.db")))
 	appendAll(t, d.Store, "m", events[10:])
 	overwriteDatabase(t, d.Store, nil)
 

@@ -37,7 +37,7 @@ func TestBackupFile_IsConsistentDuringWrites(t *testing.T) {
 		}
 	})
 	for range 10 {
-		must(t, s.BackupFile(path))
+		must(t, store.BackupFile(s, path))
 		b, err := store.OpenReadOnly(path)
 		must(t, err)
 		got, err := b.Events("m")
@@ -64,9 +64,9 @@ func TestBackupFile_ReplacesOnlyOlderCopy(t *testing.T) {
 	events := makeChain(meeting.Event{}, 10, "")
 	appendAll(t, s, "m", events[:5])
 	target := filepath.Join(dir, "backup.db")
-	must(t, s.BackupFile(target))
+	must(t, store.BackupFile(s, target))
 	must(t, s.Append("m", events[5]))
-	must(t, s.BackupFile(target))
+	must(t, store.BackupFile(s, target))
 
 	other := newStore(t)
 	appendAll(t, other, "m", makeChain(meeting.Event{}, 3, "other"))
@@ -94,7 +94,7 @@ func TestBackupFile_ReplacesOnlyOlderCopy(t *testing.T) {
 		"no folder":               {s, filepath.Join(dir, "usb", "b.db"), fs.ErrNotExist},
 	} {
 		before, _ := os.ReadFile(c.to)
-		if err := c.from.BackupFile(c.to); !errors.Is(err, c.kind) {
+		if err := store.BackupFile(c.from, c.to); !errors.Is(err, c.kind) {
 			t.Errorf("%s: got %v, want %v", name, err, c.kind)
 		}
 		if after, _ := os.ReadFile(c.to); !bytes.Equal(before, after) {
@@ -102,7 +102,7 @@ func TestBackupFile_ReplacesOnlyOlderCopy(t *testing.T) {
 		}
 	}
 	must(t, ahead.Close())
-	checkError(t, s.BackupFile(ahead.Path()), fault.ErrConflict)
+	checkError(t, store.BackupFile(s, ahead.Path()), fault.ErrConflict)
 }
 
 func TestBackUpLocally_RotatesByNumber(t *testing.T) {

@@ -1,5 +1,5 @@
 // Package ballots counts a vote from files: a table of ballot papers and a rule
-// in JSON. [CountFiles] reads both, using [ReadRule] and [Count], and [Table]
+// in JSON. [Layout.CountFiles] reads both, and [Table]
 // prints the [Result]. The counting itself is done by meeting/tally. The
 // rule selects the type of ballot paper, such as graded, which decides what a
 // cell may contain and how the result is presented. The code for each type is
@@ -30,12 +30,7 @@ func NeedsRule(path string) bool { return countingSystemForFile(path, false) == 
 
 // CountFiles counts the ballot papers in the file ballotPath, which may be
 // StandardInput, under the rule in the file rulePath. If [NeedsRule] reports
-// false, rulePath may be empty.
-func CountFiles(ballotPath, rulePath string) (r Result, err error) {
-	return Layout{}.CountFiles(ballotPath, rulePath)
-}
-
-// CountFiles is like the function [CountFiles], for a table with the layout l.
+// false, rulePath may be empty. A table is read with the layout l.
 func (l Layout) CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	var v *vote
 	own := countingSystemForFile(ballotPath, rulePath != "")

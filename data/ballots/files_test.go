@@ -29,7 +29,7 @@ func countFromTempFiles(t *testing.T, papers, rule string) error {
 		}
 	}
 	t.Chdir(dir)
-	_, err := ballots.CountFiles("phiếu.csv", "thể-lệ.json")
+	_, err := ballots.Layout{}.CountFiles("phiếu.csv", "thể-lệ.json")
 	return err
 }
 
@@ -113,7 +113,7 @@ func TestCountFiles_SpreadsheetExports(t *testing.T) {
 		"06-khong-hop-le-0.csv": {3, 2, 1}, "07-dong-tong.csv": {4, 2, 2}, "11a-cham-phay-ngoac-kep.csv": {2, 1, 1},
 		"excel-uk-ballots.csv": {2, 2, 1},
 	} {
-		r, err := ballots.CountFiles("testdata/lists/"+file, rule)
+		r, err := ballots.Layout{}.CountFiles("testdata/lists/"+file, rule)
 		if err != nil {
 			t.Errorf("%s: %v", file, err)
 			continue
@@ -132,7 +132,7 @@ func TestCountFiles_SpreadsheetExports(t *testing.T) {
 		if err := errors.Join(append(change, book.SaveAs(path))...); err != nil {
 			t.Fatal(err)
 		}
-		r, err := ballots.CountFiles(path, rule)
+		r, err := ballots.Layout{}.CountFiles(path, rule)
 		message, _ := lang.Sentence(err)
 		ok := strings.Contains(message[lang.Vietnamese], wantErr)
 		if wantErr == "" {
@@ -157,7 +157,7 @@ func TestCountFiles_SpreadsheetExports(t *testing.T) {
 		book.SetCellFormula(sheet, "D2", "1+0"))
 
 	// This file is from a program that caches an empty number for each formula.
-	_, err := ballots.CountFiles("testdata/lists/cong-thuc.xlsx", rule)
+	_, err := ballots.Layout{}.CountFiles("testdata/lists/cong-thuc.xlsx", rule)
 	const want = "cong-thuc.xlsx, trang “Sheet1”, ô C2: công thức chưa có kết quả. " +
 		"Hãy mở bằng Excel rồi lưu lại, hoặc thay công thức bằng giá trị."
 	if message, _ := lang.Sentence(err); !strings.HasSuffix(message[lang.Vietnamese], want) {
@@ -175,7 +175,7 @@ func TestCountFiles_MissingFileOrFolder(t *testing.T) {
 		{"none.csv", "none.json", "Không có tệp none.json. ", "The file none.json does not exist. "},
 		{"folder", "rule.json", "folder là một thư mục. ", "folder is a folder. "},
 	} {
-		_, err := ballots.CountFiles(c.papers, c.rule)
+		_, err := ballots.Layout{}.CountFiles(c.papers, c.rule)
 		message, _ := lang.Sentence(err)
 		if !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(message[lang.Vietnamese], c.vi) ||
 			!strings.HasPrefix(message[lang.English], c.en) {
@@ -204,7 +204,7 @@ func TestCountFiles_SystemErrorIsNotErrInput(t *testing.T) {
 		if path == papers && (runtime.GOOS == "windows" || os.Geteuid() == 0) { // the file is readable anyway
 			continue
 		}
-		_, err := ballots.CountFiles(path, rule)
+		_, err := ballots.Layout{}.CountFiles(path, rule)
 		message, _ := lang.Sentence(err)
 		if errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(message[lang.Vietnamese], want[lang.Vietnamese]) ||
 			!strings.HasPrefix(message[lang.English], want[lang.English]) {

@@ -25,7 +25,7 @@ func countUnderRule(rule, papers string) (ballots.Result, error) {
 // The expected results were computed by an independent program.
 func TestCountFiles_GradedMatchesReferenceResults(t *testing.T) {
 	for _, stem := range gradedCases {
-		r, err := ballots.CountFiles(stem+".csv", stem+".rule.json")
+		r, err := ballots.Layout{}.CountFiles(stem+".csv", stem+".rule.json")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -40,7 +40,7 @@ func TestCountFiles_GradedMatchesReferenceResults(t *testing.T) {
 func TestTable_Graded(t *testing.T) {
 	var got strings.Builder
 	for _, stem := range gradedCases {
-		r, err := ballots.CountFiles(stem+".csv", stem+".rule.json")
+		r, err := ballots.Layout{}.CountFiles(stem+".csv", stem+".rule.json")
 		err = errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English))
 		if err != nil {
 			t.Fatal(err)

@@ -166,7 +166,8 @@ func TestCount_RefusesLookAlikeNames(t *testing.T) {
 			t.Errorf("%q gives %s", c[1], got)
 		}
 	}
-	_, err := ballots.CountFiles(writeTemp(t, "a.blt", []byte("2 1\n1 1 0\n0\n\"Ðồng\"\n\"Đồng\"\n\"T\"\n")), "")
+	_, err := ballots.Layout{}.CountFiles(writeTemp(t, "a.blt", []byte("2 1\n1 1 0\n0\n\"Ðồng\"\n\"Đồng\"\n\"T\"\n")),
+		"")
 	if !errors.Is(err, ballots.ErrInput) {
 		t.Errorf("a BLT file gives %v", err)
 	}

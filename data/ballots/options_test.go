@@ -134,7 +134,7 @@ func TestCount_RefusesWinnerThatIsNoCandidate(t *testing.T) {
 	checkRefused(t, oneSeat, strings.ReplaceAll(shapesWon[0][1], "@", "Other"), "is not a candidate")
 	path := filepath.Join(t.TempDir(), "a.blt")
 	fixture.Must(t, os.WriteFile(path, []byte("2 1\n3 2 0\n1 1 0\n0\n\"Ann\"\n\"Abstain\"\n\"Chair\"\n"), 0o600))
-	if r, err := ballots.CountFiles(path, ""); !errors.Is(err, ballots.ErrInput) {
+	if r, err := (ballots.Layout{}).CountFiles(path, ""); !errors.Is(err, ballots.ErrInput) {
 		t.Errorf("elected %q, %v", r.Elected, err)
 	}
 }

@@ -37,7 +37,7 @@ func TestTable_Ranked(t *testing.T) {
 	for _, files := range [][2]string{
 		{rankedExample + ".blt"}, {rankedExample + ".csv", rankedExample + ".rule.json"},
 	} {
-		r, err := ballots.CountFiles(files[0], files[1])
+		r, err := ballots.Layout{}.CountFiles(files[0], files[1])
 		err = errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English))
 		if err != nil {
 			t.Fatal(err)
@@ -57,12 +57,13 @@ func TestCountFiles_BLTAgreesWithTableOfRanks(t *testing.T) {
 	}
 	for _, name := range []string{"ward.BLT", "ward.csv"} { // councils also publish BLT files as CSV
 		path := writeTemp(t, name, mustReadFile(t, rankedExample+".blt"))
-		fromBLT, err := ballots.CountFiles(path, "")
+		fromBLT, err := ballots.Layout{}.CountFiles(path, "")
 		if err != nil || ballots.NeedsRule(path) || !reflect.DeepEqual(fromBLT.Verdict, fromTable.Verdict) {
 			t.Errorf("%s: %v\ngot  %+v\nwant %+v", name, err, fromBLT.Verdict, fromTable.Verdict)
 		}
 	}
-	if r, err := ballots.CountFiles(rankedExample+".blt", rankedExample+".rule.json"); fmt.Sprint(r.Elected) != "[C]" {
+	if r, err := (ballots.Layout{}).CountFiles(rankedExample+".blt",
+		rankedExample+".rule.json"); fmt.Sprint(r.Elected) != "[C]" {
 		t.Errorf("under a rule for one seat, %v are elected (%v)", r.Elected, err)
 	}
 }
@@ -119,7 +120,7 @@ func BenchmarkCountRanked(b *testing.B) {
 				start := time.Now()
 				readFileWithEncodingCSV(b, c.path, c.comma)
 				read := time.Now()
-				r, err := ballots.CountFiles(c.path, rulePath)
+				r, err := ballots.Layout{}.CountFiles(c.path, rulePath)
 				if err != nil || r.Valid != benchPapers || len(r.Elected) != r.Seats {
 					b.Fatal(r.Valid, r.Status, err)
 				}
@@ -204,7 +205,7 @@ func BenchmarkThousandCandidates(b *testing.B) {
 	path := writeTemp(b, "a.blt", blt)
 	timeWith := func(write func(ballots.Result) error) time.Duration {
 		start := time.Now()
-		r, err := ballots.CountFiles(path, "")
+		r, err := ballots.Layout{}.CountFiles(path, "")
 		if err = errors.Join(err, write(r)); err != nil {
 			b.Fatal(err)
 		}

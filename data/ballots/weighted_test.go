@@ -11,7 +11,7 @@ import (
 )
 
 func TestCountFiles_CumulativeBoardElection(t *testing.T) {
-	r, err := ballots.CountFiles("testdata/weighted/board.csv", "testdata/weighted/board.rule.json")
+	r, err := ballots.Layout{}.CountFiles("testdata/weighted/board.csv", "testdata/weighted/board.rule.json")
 	var got strings.Builder
 	err = errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English))
 	if err != nil {

@@ -11,10 +11,6 @@ import (
 	"thuky/data/regular"
 )
 
-// BackupFile writes a backup of the database to path. See the function
-// [BackupFile].
-func (s *Store) BackupFile(path string) error { return BackupFile(s, path) }
-
 // BackupFile writes a backup of a database to path, with mode 0600. It writes a
 // temporary file, syncs it and checks every page before renaming it, so path
 // holds either a complete backup or its previous contents.

@@ -126,7 +126,7 @@ func TestOpen_NamesBackupOnlyIfMeetingsAreLost(t *testing.T) {
 	missing := func(string) {}
 	blank := func(path string) { writeFile(t, path, nil) }
 	foreign := func(path string) { writeFile(t, path, []byte("a letter")) }
-	sound := func(path string) { must(t, full.BackupFile(path)) }
+	sound := func(path string) { must(t, BackupFile(full, path)) }
 	for name, c := range map[string]struct {
 		prepare func(path string)
 		options Options

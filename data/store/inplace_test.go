@@ -29,7 +29,7 @@ func TestStore_RefusesWritesToMovedFile(t *testing.T) {
 		t.Errorf("%d events, %v", len(got), err)
 	}
 	copied := filepath.Join(t.TempDir(), "b.db")
-	must(t, s.BackupFile(copied))
+	must(t, BackupFile(s, copied))
 	checkRecord(t, openAt(t, copied), "m", events[:1])
 
 	must(t, os.Rename(away, s.Path()))

@@ -109,7 +109,7 @@ func TestOverviews_FollowsChangedRecords(t *testing.T) {
 func TestOverviews_FollowsRestoredBackup(t *testing.T) {
 	s := newCachedStore(t)
 	backup := filepath.Join(t.TempDir(), "backup.db")
-	must(t, s.BackupFile(backup))
+	must(t, BackupFile(s, backup))
 	must(t, s.Import("planned", s.record))
 	checkOverviews(t, s.Store)
 	if got := checkOverviews(t, openAt(t, backup))[6].State; got != meeting.Planned {

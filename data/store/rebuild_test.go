@@ -34,13 +34,13 @@ func TestBackupFile_ReplacesOnlyWhatItContains(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "backup.db")
 		writeFile(t, path, nil)
 		if c.old != nil {
-			must(t, storeWith(t, c.old).BackupFile(path))
+			must(t, BackupFile(storeWith(t, c.old), path))
 		}
-		if err := s.BackupFile(path); !errors.Is(err, c.want) {
+		if err := BackupFile(s, path); !errors.Is(err, c.want) {
 			t.Errorf("over %s: got %v, want %v", name, err, c.want)
 		}
 	}
-	checkError(t, s.BackupFile(s.Path()), fault.ErrItself)
+	checkError(t, BackupFile(s, s.Path()), fault.ErrItself)
 }
 
 func TestLacks_ReturnsEventsThatContinueRecord(t *testing.T) {
@@ -122,7 +122,7 @@ func TestBackup_RebuildsOverwrittenFileFromEventsThatFit(t *testing.T) {
 	s.findBackup = newestOf(storeWith(t, other))
 	writeFile(t, s.Path(), []byte("a letter"))
 	path := filepath.Join(t.TempDir(), "rebuilt.db")
-	must(t, s.BackupFile(path))
+	must(t, BackupFile(s, path))
 	rebuilt := openAt(t, path)
 	checkRecord(t, rebuilt, "new", own)
 	checkRecord(t, rebuilt, "m", other)

@@ -29,7 +29,7 @@ func TestOpen_ReadsEverySchema(t *testing.T) {
 			must(t, s.SaveDraft("2020-12-18", "paper", []byte("x·x")))
 			must(t, s.SaveSetting("lang", []byte("en")))
 			must(t, os.MkdirAll("testdata", 0o700))
-			must(t, s.BackupFile(golden))
+			must(t, BackupFile(s, golden))
 		}
 		path := filepath.Join(t.TempDir(), "thuky.db")
 		writeFile(t, path, readFile(t, golden))

@@ -136,7 +136,7 @@ func ParseVotes(s string, validVotes, ineligibleVoters int) (tally.Votes, error)
 
 	v := tally.Votes{Agree: nums[0], Disagree: nums[1], None: nums[2], Recused: ineligibleVoters}
 	if majority != tally.None {
-		full, err := tally.InferWeightedMajorityVotes(validVotes, v, majority)
+		full, err := tally.FillMajority(validVotes, v, majority)
 		if err != nil {
 			return v, lang.Errorf(tally.ErrTotals, tooManyVotes, v.Agree+v.Disagree+v.None, validVotes)
 		}

@@ -105,13 +105,15 @@ func Normalize(s string) string {
 	return norm.NFC.String(b.String())
 }
 
-// CleanText applies [Clean], which normalises text and repairs Vietnamese
-// letters, to each line of s. It keeps line breaks as "\n", except at the ends.
-func CleanText(s string) string { return mapLines(s, Clean) }
-
 // NormalizeText applies [Normalize], which makes text safe to store and draw,
 // to each line of s. It keeps line breaks as "\n", except at the ends.
-func NormalizeText(s string) string { return mapLines(s, Normalize) }
+func NormalizeText(s string) string {
+	lines := strings.Split(lineBreaks.Replace(s), "\n")
+	for i, line := range lines {
+		lines[i] = Normalize(line)
+	}
+	return strings.Trim(strings.Join(lines, "\n"), "\n")
+}
 
 // Recordable reports whether s may be stored in a meeting record. That is the
 // case if [NormalizeText] leaves it unchanged.
@@ -119,17 +121,7 @@ func Recordable(s string) bool {
 	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return true
 	}
-	return s == mapLines(s, Normalize)
-}
-
-// mapLines applies a function to each line of s, joins the results with "\n"
-// and removes leading and trailing empty lines.
-func mapLines(s string, transform func(string) string) string {
-	lines := strings.Split(lineBreaks.Replace(s), "\n")
-	for i, line := range lines {
-		lines[i] = transform(line)
-	}
-	return strings.Trim(strings.Join(lines, "\n"), "\n")
+	return s == NormalizeText(s)
 }
 
 // isInvisible reports whether r has no glyph of its own. This covers C0 and C1

@@ -50,14 +50,14 @@ func TestJoiners_DoNotDistinguishNames(t *testing.T) {
 	}
 }
 
-func TestCleanText(t *testing.T) {
+func TestNormalizeText(t *testing.T) {
 	for _, c := range []struct{ in, want string }{
 		{"", ""},
 		{"một\r\nhai\rba\u2028bốn", "một\nhai\nba\nbốn"},
 		{"\n\n một  \n\n\thai\x1b[0m \n", "một\n\nhai"},
 	} {
-		if got := name.CleanText(c.in); got != c.want {
-			t.Errorf("CleanText(%q) = %q, want %q", c.in, got, c.want)
+		if got := name.NormalizeText(c.in); got != c.want {
+			t.Errorf("NormalizeText(%q) = %q, want %q", c.in, got, c.want)
 		}
 	}
 }
@@ -78,7 +78,7 @@ func messyTextGenerator() *rapid.Generator[string] {
 
 func TestCleanFoldSearch_Idempotent(t *testing.T) {
 	for title, f := range map[string]func(string) string{
-		"Clean": name.Clean, "CleanText": name.CleanText, "Fold": name.Fold, "Search": name.Search,
+		"Clean": name.Clean, "NormalizeText": name.NormalizeText, "Fold": name.Fold, "Search": name.Search,
 	} {
 		t.Run(title, rapid.MakeCheck(func(t *rapid.T) {
 			once := f(messyTextGenerator().Draw(t, "s"))
@@ -91,7 +91,7 @@ func TestCleanFoldSearch_Idempotent(t *testing.T) {
 
 func TestCleanFoldSearch_IgnoreUnicodeForm(t *testing.T) {
 	for title, f := range map[string]func(string) string{
-		"Clean": name.Clean, "CleanText": name.CleanText, "Fold": name.Fold, "Search": name.Search,
+		"Clean": name.Clean, "NormalizeText": name.NormalizeText, "Fold": name.Fold, "Search": name.Search,
 	} {
 		t.Run(title, rapid.MakeCheck(func(t *rapid.T) {
 			s := messyTextGenerator().Draw(t, "s")
@@ -109,7 +109,7 @@ func FuzzClean(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		line, text := name.Clean(s), name.CleanText(s)
+		line, text := name.Clean(s), name.NormalizeText(s)
 		for _, got := range []string{line, text} {
 			if !utf8.ValidString(got) || !norm.NFC.IsNormalString(got) {
 				t.Errorf("%q gives %q, which is not UTF-8 in NFC", s, got)
@@ -123,7 +123,7 @@ func FuzzClean(f *testing.F) {
 		if strings.TrimSpace(line) != line || strings.Contains(line, "  ") || strings.Contains(line, "\n") {
 			t.Errorf("%q gives %q, with spare spaces", s, line)
 		}
-		if name.Clean(line) != line || name.CleanText(text) != text {
+		if name.Clean(line) != line || name.NormalizeText(text) != text {
 			t.Errorf("cleaning %q a second time changes the result", s)
 		}
 	})

@@ -2,7 +2,7 @@
 // enter.
 //
 // [Normalize] and [Clean] sanitise input. [Fold] and [Equal] decide whether two
-// names are the same. [Search], [Rank] and [Meant] find names without
+// names are the same. [Search] and [Rank] find names without
 // diacritics, and [Slipped] detects typing errors. [Compare] and [Alphabetical]
 // sort in Vietnamese order.
 //

@@ -80,17 +80,6 @@ func Text(key string) lang.Text { return phrasesByKey()[key].Text }
 // it lacks keep their standard text.
 type Set map[string]string
 
-// Say returns the phrase with the given key, with its placeholders replaced as
-// by [Fill]. It uses the custom text in s if there is one, or else the standard
-// text in the language l.
-func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
-	text, isCustom := s[key]
-	if !isCustom {
-		text = phrasesByKey()[key].Text[l]
-	}
-	return Fill(l, text, pairs...)
-}
-
 // Fill returns a text on one line, with its placeholders replaced. The
 // parameter "pairs" holds alternating placeholder names and values. A name
 // matches in either language, with or without diacritics. A lang.Text value is

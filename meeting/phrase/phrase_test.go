@@ -34,7 +34,7 @@ func TestStandard_ValidAndFillable(t *testing.T) {
 			if err := check(p.Key, text); err != nil {
 				t.Error(err)
 			}
-			got := Set(nil).Say(lang.Lang(l), p.Key, pairs...)
+			got := Fill(lang.Lang(l), text, pairs...)
 			if strings.ContainsAny(got, "{}") || strings.Count(got, "«") != strings.Count(text, "{") {
 				t.Errorf("%s gives %q", p.Key, got)
 			}
@@ -80,12 +80,12 @@ func TestCheck_RejectsInvalidTexts(t *testing.T) {
 	}
 }
 
-func TestSet_OwnAndSay(t *testing.T) {
+func TestSet_OwnAndFill(t *testing.T) {
 	s := Set{"minutes.ended": "Hội nghị  kết thúc\nvào {thời gian}./.", "votes.passed": "Hội nghị tán thành."}
 	if own := s.Own(); len(own) != 1 || own["votes.passed"] == "" {
 		t.Errorf("%v", own)
 	}
-	got := s.Say(lang.Vietnamese, "minutes.ended", "thoi gian", "16 giờ 30")
+	got := Fill(lang.Vietnamese, s["minutes.ended"], "thoi gian", "16 giờ 30")
 	if got != "Hội nghị kết thúc vào 16 giờ 30./." {
 		t.Error(got)
 	}
@@ -126,7 +126,7 @@ func TestCheck_AcceptedTextShowsEveryFact(t *testing.T) {
 		for _, n := range placeholderNames(p.Text[lang.Vietnamese]) {
 			pairs = append(pairs, n, "«"+canonicalName(n)+"»")
 		}
-		got := Set{p.Key: text}.Say(lang.English, p.Key, pairs...)
+		got := Fill(lang.English, text, pairs...)
 		if strings.ContainsAny(got, "{}") {
 			t.Fatalf("%q gives %q", text, got)
 		}

@@ -59,10 +59,10 @@ func TestNewPlan_LeavesClerkToUser(t *testing.T) {
 		votes     bool
 		secretary string
 	}{
-		"vote restored":          {meeting.Britain, previewed("").TogglingVote(2), true, ""},
+		"vote restored":          {meeting.Britain, previewed("").TogglingVotes([]int{2}), true, ""},
 		"no preview":             {meeting.Britain, listWithPositions(t, rows), true, ""},
 		"American":               {meeting.America, previewed(""), true, ""},
-		"American, vote removed": {meeting.America, previewed("").TogglingVote(2), false, ""},
+		"American, vote removed": {meeting.America, previewed("").TogglingVotes([]int{2}), false, ""},
 		"another secretary":      {meeting.Britain, previewed("\nBen Holt;Secretary"), false, "Ben Holt"},
 		"two clerks":             {meeting.Britain, previewed("\nBen Holt;Clerk"), false, ""},
 	} {

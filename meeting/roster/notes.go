@@ -69,11 +69,8 @@ func isFilled(lines []Line, at int) bool {
 	return slices.ContainsFunc(lines, func(l Line) bool { return !isEmptyOrPlaceholder(l.cell(at)) })
 }
 
-// TogglingVote returns a copy of r that takes the vote from the member on the given line,
+// TogglingVotes returns a copy of r that takes the vote from each member on the given lines,
 // or gives it to a member who has none. A second call reverses that.
-func (r Roster) TogglingVote(line int) Roster { return r.TogglingVotes([]int{line}) }
-
-// TogglingVotes is like [Roster.TogglingVote] for several lines.
 func (r Roster) TogglingVotes(lines []int) Roster {
 	r.hints.toggledVotes = maps.Collect(maps.All(r.hints.toggledVotes))
 	for _, line := range lines {

@@ -45,14 +45,6 @@ type WeightResult struct {
 	WeightTotals
 }
 
-// InferWeightedMajorityVotes returns minorityVotes with the majority's votes
-// filled in, when only the minority was counted. For example, if there are 100
-// votes in total and 7 are against, then 93 are in favour. Unlike
-// [FillMajority], it accepts vote counts as large as MaxWeight.
-func InferWeightedMajorityVotes(totalVotes int, minorityVotes Votes, majority Mark) (Votes, error) {
-	return fillMajority(totalVotes, minorityVotes, majority, maxSummableWeight(1))
-}
-
 // ClampToInt converts w to an int. On a 32-bit system, a value that does not
 // fit becomes math.MinInt or math.MaxInt, so that later range checks reject it.
 func (w Weight) ClampToInt() int { return int(min(max(w, math.MinInt), math.MaxInt)) }

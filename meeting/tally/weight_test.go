@@ -182,7 +182,7 @@ func TestOfTotals_OpenVoteInBillionsOfShares(t *testing.T) {
 	const asked tally.Weight = 8_000_000_000
 	rule, names := weightedRule(tally.Present), []string{"A"}
 	minority := tally.Votes{Disagree: tally.Weight(3e9).ClampToInt(), None: 5e8, Recused: 1e9}
-	votes, err := tally.InferWeightedMajorityVotes(asked.ClampToInt(), minority, tally.Agree)
+	votes, err := tally.FillMajority(asked.ClampToInt(), minority, tally.Agree)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -122,7 +122,7 @@ func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	t.Parallel()
 	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}}
 	s.openDatabase(filepath.Join(t.TempDir(), "own.db"))
-	keeper := backup.Keep(s.store)
+	keeper := backup.NewKeeper(s.store)
 	events, err := demo.Finished()
 	fixture.Must(t, err)
 	fixture.Must(t, keeper.Put("own", events[:2], false))
@@ -140,7 +140,7 @@ func startDemo(t *testing.T, l lang.Lang, flags demoOptions) *secretary {
 	t.Helper()
 	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.openDatabase(filepath.Join(t.TempDir(), "demo.db"))
-	keeper := backup.Keep(s.store)
+	keeper := backup.NewKeeper(s.store)
 	opts, err := flags.prepareDemos(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
 	if err != nil {
 		t.Fatal(err)

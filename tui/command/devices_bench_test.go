@@ -136,7 +136,7 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 		b.Fatal(err)
 	}
 	clock.Store(planned.Info.Start.Unix())
-	backend := data.Backend{Keeper: backup.Keep(store), Out: b.TempDir()}
+	backend := data.Backend{Keeper: backup.NewKeeper(store), Out: b.TempDir()}
 	opts := tui.Options{
 		MeetingID: demo.ID, Now: func() time.Time { return time.Unix(clock.Load(), 0) }, RoomPublisher: liveServer,
 	}

@@ -155,7 +155,7 @@ func (s *secretary) restartWithSavedAddress(l net.Listener) *devices.Server {
 	if err := s.store.SaveDraft(demo.ID, "host", []byte(l.Addr().String())); err != nil {
 		s.t.Fatal(err)
 	}
-	return s.startDeviceServer(backup.Keep(s.store), nil)
+	return s.startDeviceServer(backup.NewKeeper(s.store), nil)
 }
 
 // The page follows the secretary's keys and keeps the display on. It fades
@@ -182,7 +182,7 @@ func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
 	b.await(w, "pale", func(s pageState) bool { return s.Pale })
 	<-server.Close()
 	again.hostKeyFile = s.hostKeyFile
-	again.startDeviceServer(backup.Keep(again.store), nil)
+	again.startDeviceServer(backup.NewKeeper(again.store), nil)
 	again.press(toPeople, "ctrl+a")
 	b.awaitText(w, "Có mặt 13/13")
 }
@@ -210,7 +210,7 @@ func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 		t.Skip("this system has no sockets: ", err)
 	}
 	t.Cleanup(func() { _ = liveServer.Close() })
-	backend := fakeOpener{data.Backend{Keeper: backup.Keep(s.store)}, make(chan string, 1)}
+	backend := fakeOpener{data.Backend{Keeper: backup.NewKeeper(s.store)}, make(chan string, 1)}
 	opts := tui.Options{MeetingID: demo.ID, Now: s.now, RoomPublisher: liveServer}
 	t.Cleanup(devices.ServeLocally(backend.Backend, &opts).Close)
 	app, err := tui.New(backend, opts)

@@ -332,7 +332,7 @@ func TestDevices_ReconnectAfterRestart(t *testing.T) {
 	restarted := s.crashAndRestart()
 	restarted.hostKeyFile = s.hostKeyFile
 	server.Close()
-	server = restarted.startDeviceServer(backup.Keep(restarted.store), nil)
+	server = restarted.startDeviceServer(backup.NewKeeper(restarted.store), nil)
 	_, oldAddress, _ := strings.Cut(page, "/127")
 	if oldPath := oldAddress[strings.LastIndex(oldAddress, "/"):]; !strings.HasSuffix(server.PageURL(), oldPath) {
 		t.Errorf("the page has moved from %s to %s", page, server.PageURL())

@@ -27,7 +27,7 @@ import (
 // address only.
 func (s *secretary) startSharing() *devices.Server {
 	s.t.Helper()
-	return s.startSharingWith(backup.Keep(s.store), nil)
+	return s.startSharingWith(backup.NewKeeper(s.store), nil)
 }
 
 // startDeviceServer starts the program with a server for other devices, without
@@ -67,7 +67,7 @@ func (s *secretary) startSharingWith(keeper data.Keeper, others tui.Peers) *devi
 func TestMenu_FindsInviteInEnglish(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
-	s.startDeviceServer(backup.Keep(s.store), nil)
+	s.startDeviceServer(backup.NewKeeper(s.store), nil)
 	s.press("ctrl+l")
 	s.pickFromList("f2", "invite")
 	s.term.Want("Which network are the other devices on?")

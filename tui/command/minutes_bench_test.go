@@ -82,7 +82,7 @@ func openWithActions(b *testing.B, words, items int) *teadriver.Program {
 	}
 	b.Cleanup(func() { _ = store.Close() })
 	start := time.Now()
-	app, err := tui.New(data.Backend{Keeper: backup.Keep(store), Out: b.TempDir()},
+	app, err := tui.New(data.Backend{Keeper: backup.NewKeeper(store), Out: b.TempDir()},
 		tui.Options{Lang: lang.English, Now: func() time.Time { return start }})
 	if err != nil {
 		b.Fatal(err)
@@ -119,7 +119,7 @@ func openWithMinutes(b *testing.B, words, items int) *teadriver.Program {
 		b.Fatal(err)
 	}
 	start := time.Now()
-	app, err := tui.New(data.Backend{Keeper: backup.Keep(store), Out: b.TempDir()},
+	app, err := tui.New(data.Backend{Keeper: backup.NewKeeper(store), Out: b.TempDir()},
 		tui.Options{MeetingID: demo.ID, Now: func() time.Time { return start }})
 	if err != nil {
 		b.Fatal(err)

@@ -23,7 +23,7 @@ func TestDemo_HasConciseMinutes(t *testing.T) {
 	s := &secretary{t: t}
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
 	for _, record := range []demo.Record{demo.ID, demo.Of("year-end", lang.English), demo.Club} {
-		if err := (demoOptions{finished: true}).importDemo(backup.Keep(s.store), record); err != nil {
+		if err := (demoOptions{finished: true}).importDemo(backup.NewKeeper(s.store), record); err != nil {
 			t.Fatal(err)
 		}
 		s.meetingID = string(record)
@@ -39,7 +39,7 @@ func TestDemo_ProposalIsReadyToSend(t *testing.T) {
 	t.Parallel()
 	s := &secretary{t: t, meetingID: demo.ID}
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
-	if err := (demoOptions{finished: true}).importDemo(backup.Keep(s.store), demo.ID); err != nil {
+	if err := (demoOptions{finished: true}).importDemo(backup.NewKeeper(s.store), demo.ID); err != nil {
 		t.Fatal(err)
 	}
 	m := s.savedMeeting()
@@ -63,7 +63,7 @@ func TestNew_MeetingHasConciseMinutes(t *testing.T) {
 	t.Parallel()
 	s := &secretary{t: t}
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
-	backend, now := data.Backend{Keeper: backup.Keep(s.store)}, time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
+	backend, now := data.Backend{Keeper: backup.NewKeeper(s.store)}, time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
 	b, err := backend.Begin("", "", nil, now)
 	if err == nil {
 		err = backend.Record(b, now)

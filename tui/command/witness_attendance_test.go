@@ -10,7 +10,6 @@ import (
 	"thuky/data/export"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -118,7 +117,7 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 func TestDocuments_SecretBallotWithSignInSheet(t *testing.T) {
 	w := &witness{Story: story.Open(t, append(
 		story.WithSetup(story.Created(0), func(s *meeting.Setup) {
-			s.Elections[0].Rule = meeting.UsualRule(lang.English)
+			s.Elections[0].Rule = meeting.Majorities()[0].Rule
 		}),
 		meeting.ItemBegun{Item: story.ItemID(1)}, meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}},
 		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "Tổ Một"}},

@@ -117,16 +117,6 @@ func (c *Count) Add(p tally.Paper) (invalidReason string, err error) {
 	return "", nil
 }
 
-// Totals returns the totals of the papers added so far, in the form that
-// [VerdictFromTotals] accepts.
-func (c *Count) Totals() tally.Totals {
-	t := c.plain.Totals()
-	for _, counts := range c.counts {
-		t.Figures = append(t.Figures, slices.Clone(counts))
-	}
-	return t
-}
-
 // Verdict returns the result for the papers added so far.
 func (c *Count) Verdict() tally.Verdict {
 	return c.options.addGradesToVerdict(c.vote, c.plain.Verdict(), c.counts)

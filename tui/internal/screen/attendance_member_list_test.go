@@ -19,7 +19,7 @@ func FuzzParseTypedRoster(f *testing.F) {
 	f.Add("Đơn vị\nVụ A\nVụ A")
 	f.Add("Tổng cộng")
 	f.Fuzz(func(t *testing.T, typed string) {
-		lines := strings.Split(name.CleanText(typed), "\n")
+		lines := strings.Split(name.NormalizeText(typed), "\n")
 		r, err := attendance.ParseTypedRoster(lines, &meeting.Meeting{})
 		if err != nil {
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {

@@ -25,7 +25,7 @@ func (c *countFixture) attachStick() {
 	store, err := data.Open(c.db)
 	must(c.t, err)
 	must(c.t, store.SaveSetting(backup.SecondLocation, []byte(c.stick)))
-	must(c.t, backup.Keep(store).Backup(backup.Placing))
+	must(c.t, backup.NewKeeper(store).Backup(backup.Placing))
 	must(c.t, store.Close())
 }
 

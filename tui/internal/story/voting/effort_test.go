@@ -25,7 +25,7 @@ func clubOfTwenty(posts ...string) []meeting.Body {
 	}
 	for _, post := range posts {
 		id := meeting.ID(strings.ToLower(post))
-		rule := meeting.Rule.WithSeats(meeting.UsualRule(lang.English), 1).Contested()
+		rule := meeting.Rule.WithSeats(meeting.Majorities()[0].Rule, 1).Contested()
 		created.Elections = append(created.Elections,
 			meeting.NewElection{ID: id, Name: post, Office: meeting.OtherOffice, Rule: rule})
 	}

@@ -139,7 +139,7 @@ func TestPublic_MarkerReachesNoPublicOutput(t *testing.T) {
 			t.Fatalf("the documents lack the closed session:\n%s\n%s", outputs["confidential"], outputs["minutes"])
 		}
 		delete(outputs, "confidential")
-		next, _ := After(r.m, r.newID) // random meetings may have no valid successor
+		next, _ := nextMeeting(r.m, r.newID) // random meetings may have no valid successor
 		outputs["next meeting"] = fmt.Sprint(next)
 		r.m.Public().forEachLineOfMeetingText(func(line string) { outputs["view"] += line + "|" })
 		for output, text := range outputs {
@@ -198,10 +198,10 @@ func TestItemRemoved_RefusesToPublishSubItems(t *testing.T) {
 	r.do(ItemRemoved{"sub"}, ItemRemoved{"secret"})
 }
 
-func TestAfter_KeepsRecurringItemConfidential(t *testing.T) {
+func TestNextMeeting_KeepsRecurringItemConfidential(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ConfidentialitySet{"i2", true, ClosedSession{"Staffing", "Noted"}}, ItemBegun{"i2"})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

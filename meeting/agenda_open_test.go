@@ -60,10 +60,10 @@ func TestAgendaLeftOpen_NumbersItemsAsTheyStand(t *testing.T) {
 	}
 }
 
-func TestAfter_OffersHeadingsOfOpenAgenda(t *testing.T) {
+func TestNextMeeting_OffersHeadingsOfOpenAgenda(t *testing.T) {
 	r := newHarness(t).openEmpty()
 	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "Quỹ", Type: Other}}, ItemBegun{"b"}, Closed{Draft: true})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -173,17 +173,16 @@ func TestNextItem_PassesOverGroupsAndOmittedItems(t *testing.T) {
 	}
 }
 
-func TestAfter_CarriesOutline(t *testing.T) {
+func TestNextMeeting_CarriesOutline(t *testing.T) {
 	r := newOutlineHarness(t, "0. Opening|a) A|b) B|1. Reports|- C|+ D")
 	r.do(ItemBegun{"a"})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	next := newHarness(t)
 	next.do(bodies...)
-	added := findFunc(next.m.Items, func(it *Item) bool { return it.Type == FollowUp }).Name
-	next.wantOutline("0. Opening|>a) A|>b) B|1. Reports|>1.1 C|>>1.1.1 D|2. " + added)
+	next.wantOutline("0. Opening|>a) A|>b) B|1. Reports|>1.1 C|>>1.1.1 D")
 }
 
 func TestOutline_StaysValidUnderRandomEvents(t *testing.T) {
@@ -205,7 +204,7 @@ func TestOutline_StaysValidUnderRandomEvents(t *testing.T) {
 				level, counted[place] = it.Level, true
 			}
 		}
-		if _, err := After(d.r.m, d.r.newID); err != nil && d.r.m.Phase() != Planned {
+		if _, err := nextMeeting(d.r.m, d.r.newID); err != nil && d.r.m.Phase() != Planned {
 			t.Fatal(err)
 		}
 		d.r.checkConsistent()

@@ -145,10 +145,10 @@ func TestEventToPlaceElection_KeepsPlaceOfOffer(t *testing.T) {
 	wantPlan(t, r.m, "1 balloting Chi ủy; 3 balloting Thư ký")
 }
 
-func TestAfter_KeepsPlanAndPlacesPostponedElection(t *testing.T) {
+func TestNextMeeting_KeepsPlanAndPlacesPostponedElection(t *testing.T) {
 	r := plannedHarness(t, nil, votedAt("a", "i3"))
 	r.do(ItemBegun{"i1"}, ElectionsPostponed{ID: "p", Elections: []ID{"b"}})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -230,11 +230,11 @@ func TestWaitingMotions_UsesOneRowForEachDecision(t *testing.T) {
 	}
 }
 
-func TestAfter_CopiesRowsOfMotionsAndResults(t *testing.T) {
+func TestNextMeeting_CopiesRowsOfMotionsAndResults(t *testing.T) {
 	r := plannedHarness(t, nil, votedAt("a", "i2"), PlanRow{Moving, "", "Mua loa", "i2", false},
 		PlanRow{Announcing, "a", "", "i3", false})
 	r.do(ItemBegun{"i1"})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -186,7 +186,7 @@ func TestProgrammeSet_ReachesNextMeetingWithoutConfidentialLines(t *testing.T) {
 	r.do(ProgrammeSet{Items: []ItemSlot{{"a", Slot{At: "14:00", Lines: []string{"Kỷ luật"}}}}},
 		ConfidentialitySet{Item: "a", Confidential: true}, ItemBegun{"a"}, Closed{})
 	last := 0
-	bodies, err := After(r.m, func() ID { last++; return ID(fmt.Sprint("next", last)) })
+	bodies, err := nextMeeting(r.m, func() ID { last++; return ID(fmt.Sprint("next", last)) })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -129,7 +129,7 @@ func TestPublic_HidesPostponementInClosedSession(t *testing.T) {
 	// PAPERS
 }
 
-func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
+func TestNextMeeting_PutsPostponedElectionOnAgenda(t *testing.T) {
 	for itemType, want := range map[ItemType]string{
 		Other: "[Bầu cử: Trưởng Cụm (chuyển từ lần họp trước)]", Balloting: "[Bầu]",
 	} {
@@ -137,7 +137,7 @@ func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
 		s.Elections = []NewElection{officeElection("head", "Trưởng Cụm")}
 		s.Items[2].Name, s.Items[2].Type = "Bầu", itemType
 		r.do(Created{s}, ItemBegun{"i1"}, ElectionsPostponed{ID: "p1", Elections: []ID{"head"}}, Closed{})
-		bodies, err := After(r.m, r.newID)
+		bodies, err := nextMeeting(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -398,7 +398,7 @@ func TestCreate_SettingsOfTypeCannotBeUndone(t *testing.T) {
 	}
 }
 
-func TestAfter_MinutesAreConciseUnlessFullRecordWasChosen(t *testing.T) {
+func TestNextMeeting_MinutesAreConciseUnlessFullRecordWasChosen(t *testing.T) {
 	for _, c := range []struct {
 		first      []Body
 		last, next MinutesStyle
@@ -412,7 +412,7 @@ func TestAfter_MinutesAreConciseUnlessFullRecordWasChosen(t *testing.T) {
 	} {
 		r, next := newHarness(t), newHarness(t)
 		r.do(append(c.first, ItemBegun{"i1"}, Closed{})...)
-		bodies, err := After(r.m, r.newID)
+		bodies, err := nextMeeting(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}

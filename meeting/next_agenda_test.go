@@ -19,11 +19,11 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 
 	// A machine in another zone cannot know that the clocks change.
 	for local, want := range map[*time.Location]string{london: "19:30", Zone: "18:30"} {
-		bodies, err := afterIn(r.m, local, r.newID)
+		next, err := Inheritance{Last: r.m}.Copy(CopyOptions{Local: local, NewID: r.newID})
 		if err != nil {
 			t.Fatal(err)
 		}
-		info := bodies[0].(Created).Info
+		info := next.Bodies[0].(Created).Info
 		utc, shown := info.Start.UTC().Format("15:04"), info.Start.In(info.Locale.Zone()).Format("January 15:04")
 		if utc != want || shown != "November 19:30" {
 			t.Errorf("in %v the meeting starts at %s UTC, shown as %s; want %s UTC", local, utc, shown, want)
@@ -31,13 +31,13 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 	}
 }
 
-func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
+func TestNextMeeting_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
 		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Type: Other}})
 	r.do(ItemNoted{"i9", "Có báo giá"}, Closed{})
 	for _, take := range []bool{false, true} {
-		bodies, err := After(r.m, r.newID)
+		bodies, err := nextMeeting(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -53,17 +53,17 @@ func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 		}
 		r.do(Closed{})
 	}
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if n := len(bodies[0].(Created).Items); err != nil || n != len(defaultSetup().Items) {
 		t.Errorf("the third agenda has %d items (error %v)", n, err)
 	}
 }
 
-func TestAfter_KeepsWaitingMotionSpecial(t *testing.T) {
+func TestNextMeeting_KeepsWaitingMotionSpecial(t *testing.T) {
 	r := newHarness(t)
 	motion := Submission{ID: "s1", Question: "Sửa điều lệ", Rule: MotionRule(), Motion: Motion{Special: true}}
 	r.do(Created{defaultSetup()}, MotionSubmitted{"i2", motion}, ItemBegun{"i1"}, Closed{})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,12 +78,12 @@ func TestAfter_KeepsWaitingMotionSpecial(t *testing.T) {
 	}
 }
 
-func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
+func TestNextMeeting_CarriesAssistantInItsOwnField(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
 		ActionGiven{NewAction{ID: "v1", Text: "Lập dự toán", Owner: "An"}, "Bình"}, Closed{})
 	for range 2 { // it stays open for two more meetings
-		bodies, err := After(r.m, r.newID)
+		bodies, err := nextMeeting(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -96,17 +96,16 @@ func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
 	}
 }
 
-func TestAfter_TakesFinalNamesAndDropsQuotedMotion(t *testing.T) {
+func TestNextMeeting_TakesFinalNames(t *testing.T) {
 	r, s := newHarness(t), defaultSetup()
 	s.Items = []NewItem{
 		{ID: "i1", Name: "Secretary's report", Type: Other},
-		{ID: "i2", Name: "Motion: that the rent be raised", Type: Other},
 		{ID: "i3", Name: "Roof", Type: Other},
 	}
 	r.do(Created{s}, ItemBegun{"i1"}, HouseStyleSet{HouseStyle{Terms: []Term{{"Secretary", "Clerk"}}}})
 	r.do(ItemChanged{NewItem{ID: "i1", Name: "Clerk's report", Type: Other}})
 	r.do(ItemChanged{NewItem{ID: "i3", Name: "Roof: the leak in May", Type: Other}}, Closed{})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

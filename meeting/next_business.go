@@ -101,7 +101,7 @@ func (m *Meeting) leftMinutesUnapproved(it *Item) bool {
 // business keeps its words, because it is still about the same month or year.
 func (b nextMeetingBuilder) advanceDatesUnder(it *Item, s string) string {
 	isHeldHere := func(t *Election) bool { return b.last.ItemForElection(t.ID) == it.ID }
-	isResumed := b.review != verbatim && b.last.isUnfinishedItem(b.last.Item(it.ID))
+	isResumed := b.last.isUnfinishedItem(b.last.Item(it.ID))
 	if isResumed && !slices.ContainsFunc(b.last.Elections, isHeldHere) { // the name of an election advances
 		return s
 	}

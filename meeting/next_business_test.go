@@ -50,10 +50,10 @@ func init() {
 	randomBodies["action-ticked/1"] = func(d generator) Body { return ActionTicked{d.action(), d.coinFlip()} }
 }
 
-func TestAfter_CarriesTick(t *testing.T) {
+func TestNextMeeting_CarriesTick(t *testing.T) {
 	r := newHarnessAt(t, "planned")
 	r.do(carryMentioning("f9", "Hà mua loa"), ItemBegun{"i1"}, Closed{}, ActionTicked{"f9", true})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,7 +40,7 @@ func (d NextDate) Start(usualStart time.Time) (start time.Time, ok bool) {
 }
 
 // NextDateSet is the event that sets the date of the next meeting. The minutes
-// report that date, and [After] uses it when preparing the next meeting. If
+// report that date, and [Inheritance.Copy] uses it when preparing the next meeting. If
 // both Date and Words are empty, the event clears the date.
 type NextDateSet struct {
 	NextDate

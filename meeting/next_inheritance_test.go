@@ -387,25 +387,6 @@ func TestCopy_KeepsRulesWithinTheirSeries(t *testing.T) {
 	}
 }
 
-func TestInheritance_WrappersKeepTheirResults(t *testing.T) {
-	h := meeting.Inheritance{Last: heldBoard(t, withAllDayFacts)}
-	bodies, err := h.Next(nil, time.UTC, idsWithPrefix("n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	next := recordMeeting(t, bodies...)
-	added := recordMeeting(t, h.AddTo(kiteClubMeeting("board", func(*meeting.Setup) {}), idsWithPrefix("n"))...)
-
-	for _, m := range []*meeting.Meeting{next, added} {
-		if !m.HouseStyle.Equal(h.Last.HouseStyle) || len(m.Officers) != 2 || m.Unit("di") == nil {
-			t.Errorf("the meeting has %v, %v and %v", m.HouseStyle, m.Officers, m.Units)
-		}
-	}
-	if len(next.Guests) != 1 || len(added.Guests) != 0 || added.Info.Quorum == next.Info.Quorum {
-		t.Errorf("the guests are %v and %v, and the quorum is %v", next.Guests, added.Guests, added.Info.Quorum)
-	}
-}
-
 func TestNextTitle_MovesOnlyTheLastMeetingsOwnDate(t *testing.T) {
 	for title, want := range map[string]string{
 		"Kế hoạch số 12 ngày 15/3/2026":           "Kế hoạch số 12 ngày 15/3/2026",

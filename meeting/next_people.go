@@ -7,22 +7,14 @@ import (
 	"time"
 
 	"thuky/meeting/name"
-	"thuky/meeting/slice"
 )
 
 func (b nextMeetingBuilder) nextMembers() []NewUnit {
 	out, offices := make([]NewUnit, len(b.last.Units)), b.electedOffices()
 	for i, u := range b.last.Units {
 		out[i] = NewUnit{ID: u.ID, Name: u.Name, Representative: b.nextRepresentative(u, offices)}
-		if !b.keepsIDs {
-			out[i].ID = b.newID()
-		}
 	}
 	return out
-}
-
-func (b nextMeetingBuilder) guestsForNextMeeting() []Guest {
-	return slice.Map(b.last.Guests, func(g Guest) Guest { return Guest{b.newID(), g.Person} })
 }
 
 // nextOfficers returns the chairs and secretaries of the next meeting. The

@@ -130,14 +130,14 @@ func TestMembershipChanged_ResignedMemberIsExcluded(t *testing.T) {
 	r.wantRefusal(Nominated{"flag", NewNominee{ID: "x1", Unit: "u3"}}, ErrResigned)
 }
 
-func TestAfter_OmitsResignedHead(t *testing.T) {
+func TestNextMeeting_OmitsResignedHead(t *testing.T) {
 	r := newRunningMeeting(t, func(s *Setup) {
 		s.Info.Settings.Every = Weekly
 		s.Elections[1].From, s.Elections[0].Shared, s.Elections[1].Shared = "", true, true
 	})
 	r.do(ClusterHeadsNamed{ClusterHeads{Person{Name: "Thanh tra Bộ"}, []Person{{Name: "Văn phòng Bộ"}}}})
 	r.do(MembershipChanged{Unit: "u4", How: Resigned})
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,7 +42,7 @@ func recordChairHandovers(r *harness) {
 	r.do(InfoChanged{Info: s.Info}, Closed{})
 }
 
-func TestAfter_KeepsAbsentUnnamedAndDropsAttachments(t *testing.T) {
+func TestNextMeeting_KeepsAbsentUnnamedAndDropsAttachments(t *testing.T) {
 	s, r := defaultSetup(), newHarness(t)
 	s.Info.Settings.AbsentUnnamed, s.Info.Attached, s.Info.Conclusions = true, "Báo cáo tổng kết", Dated{
 		"7", "2020-12-18",

@@ -173,7 +173,7 @@ func TestUpdateVotersAfterAnswer_MatchesFullUpdate(t *testing.T) {
 	})
 }
 
-func TestAfter_SplitsMembersWhoExceedOneEvent(t *testing.T) {
+func TestNextMeeting_SplitsMembersWhoExceedOneEvent(t *testing.T) {
 	if !seeded.Exhaustive() {
 		t.Skip("its input is huge; set", seeded.SlowVariable)
 	}
@@ -196,7 +196,7 @@ func TestAfter_SplitsMembersWhoExceedOneEvent(t *testing.T) {
 	}
 	r.do(ItemBegun{"i1"})
 
-	bodies, err := After(r.m, r.newID)
+	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}

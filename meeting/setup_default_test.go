@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	"time"
 
 	"thuky/meeting/entrykey"
 	"thuky/meeting/tally"
@@ -77,7 +76,7 @@ func TestFooting_FollowsEntryAndReachesNextMeeting(t *testing.T) {
 	want(r.m, DefaultMembership, ReliedOn)
 
 	last := 0
-	bodies, err := After(r.m, func() ID { last++; return ID(fmt.Sprint("next", last)) })
+	bodies, err := nextMeeting(r.m, func() ID { last++; return ID(fmt.Sprint("next", last)) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,13 +102,17 @@ func TestNextMeeting_InheritsTotalAndListOfDecisions(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, DefaultsMarked{Confirmed: []Default{DefaultTotal}}, ItemBegun{"i1"},
 		EditToListDecisions())
-	next, err := Inheritance{Last: r.m}.Next(nil, time.UTC, r.newID)
+	next, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	setup := defaultSetup()
 	setup.Units = nil
-	for _, bodies := range [][]Body{next, Inheritance{Last: r.m}.AddTo([]Body{Created{setup}}, r.newID)} {
+	own, err := Inheritance{Last: r.m}.Copy(CopyOptions{Own: []Body{Created{setup}}, NewID: r.newID})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, bodies := range [][]Body{next, own.Bodies} {
 		n := newHarness(t)
 		n.do(bodies...)
 		if !n.m.HasListedTotal() || n.m.SectionOf(entrykey.DecisionsListing) != DecisionsSection {

@@ -28,13 +28,13 @@ func TestHouseStyleSet_CannotChangeSignedMinutes(t *testing.T) {
 	r.do(HouseStyleSet{style.WithSigners("proposal", ChairSigns)})
 }
 
-func TestAfter_KeepsHouseStyle(t *testing.T) {
+func TestNextMeeting_KeepsHouseStyle(t *testing.T) {
 	r := newHarness(t)
 	style := HouseStyle{Address: Comrades, Masthead: PartyMasthead, LegalBasis: []string{"Quy chế năm 2020"}}.
 		WithSigners("minutes", AllMembersSign)
 	r.do(Created{defaultSetup()}, HouseStyleSet{style}, ItemBegun{"i1"}, Closed{})
 	n := 0
-	bodies, err := After(r.m, func() ID { n++; return ID(fmt.Sprint("x", n)) })
+	bodies, err := nextMeeting(r.m, func() ID { n++; return ID(fmt.Sprint("x", n)) })
 	keepsStyle := func(b Body) bool { set, ok := b.(HouseStyleSet); return ok && set.Equal(style) }
 	if err != nil || !slices.ContainsFunc(bodies, keepsStyle) {
 		t.Errorf("the next meeting has %+v (%v)", bodies, err)

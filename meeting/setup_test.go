@@ -144,7 +144,7 @@ func TestNextTitle_JanuaryAdvancesOnlyYearOfMonth(t *testing.T) {
 	}
 }
 
-func TestAfter_JanuaryKeepsYearsInMonthlyAgenda(t *testing.T) {
+func TestNextMeeting_JanuaryKeepsYearsInMonthlyAgenda(t *testing.T) {
 	const report, award = "Kết quả năm 2020 và năm học 2020-2021", "Giấy khen năm 2020"
 	r, s := newHarness(t), defaultSetup()
 	s.Info.Settings.Every, s.Items[0].Name, s.Elections[0].Name = Monthly, report, award

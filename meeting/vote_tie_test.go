@@ -467,7 +467,7 @@ func (r *harness) moveLastVoteToThirdCandidate() {
 	r.declare("r1")
 }
 
-func TestAfter_PostponedTieCarriesRemainingSeats(t *testing.T) {
+func TestNextMeeting_PostponedTieCarriesRemainingSeats(t *testing.T) {
 	for every, want := range map[Period]int{Monthly: 1, Yearly: 2} { // a year later, every term has ended
 		r := newHarness(t)
 		r.voteOnHead(2, half, "110 110 101 101")

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -35,7 +36,7 @@ func TestDocuments_UseOrganisationTerm(t *testing.T) {
 		}
 	}
 	n := 0
-	bodies, err := meeting.After(m, func() meeting.ID { n++; return meeting.ID("next-" + strconv.Itoa(n)) })
+	bodies, err := fixture.NextMeeting(m, func() meeting.ID { n++; return meeting.ID("next-" + strconv.Itoa(n)) })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -78,7 +78,7 @@ func (w *chainWriter) hold() {
 
 // saveAndSchedule creates the next meeting, and then stores this one with some late events.
 func (w *chainWriter) saveAndSchedule(id string, late ...meeting.Body) {
-	next, err := meeting.After(w.m, w.NewID)
+	next, err := fixture.NextMeeting(w.m, w.NewID)
 	fixture.Must(w, err)
 	at := w.m.Info.Start
 	w.record(at, late...)

@@ -10,6 +10,7 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -90,7 +91,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	verified, err := archive.Verify(story.MeetingID, w.Backend.Records[story.MeetingID])
 	w.Assert(err == nil && verified.Results == 1 && len(verified.Doubts) == 0, "verify gives %v", err)
 	ids := 0
-	next, err := meeting.After(m, func() meeting.ID { ids++; return meeting.ID("x" + strconv.Itoa(ids)) })
+	next, err := fixture.NextMeeting(m, func() meeting.ID { ids++; return meeting.ID("x" + strconv.Itoa(ids)) })
 	w.Assert(err == nil && slices.ContainsFunc(next, func(b meeting.Body) bool {
 		chosen, _ := b.(meeting.VerbChosen)
 		return chosen.Verb == "đề nghị công nhận"

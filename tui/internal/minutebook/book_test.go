@@ -122,13 +122,21 @@ func (c *club) found(id, organisation string, members ...string) {
 	c.do(id, meeting.Created{Setup: s}, meeting.ItemBegun{Item: "roof"})
 }
 
+// after returns the event payloads of the meeting that inherits e.
+func (c *club) after(e *Estate) ([]meeting.Body, error) {
+	next, err := e.Copy(meeting.CopyOptions{Review: meeting.Unreviewed, Actions: e.Actions, NewID: c.newID})
+	return next.Bodies, err
+}
+
 // schedule creates the meeting after last, either from the book or with new IDs.
 func (c *club) schedule(id, last string, keepsIDs bool) {
 	m := c.get(last)
-	bodies, err := meeting.After(m.Record, c.newID)
-	if keepsIDs {
-		estate := m.EstateFor(m.Title, time.Time{})
-		bodies, err = estate.Next(estate.Actions, time.UTC, c.newID)
+	bodies, err := c.after(m.EstateFor(m.Title, time.Time{}))
+	if err == nil && !keepsIDs { // as earlier versions recorded it
+		units := bodies[0].(meeting.Created).Units
+		for i := range units {
+			units[i].ID = c.newID()
+		}
 	}
 	c.check(err)
 	c.do(id, bodies...)
@@ -275,7 +283,7 @@ func TestRevision_WithholdsRewordedActionNoteAndMotion(t *testing.T) {
 	wording := meeting.EntryWording{Lines: []string{"The caretaker is unpaid."}}
 	edit := meeting.EntryEdit{Key: meeting.CarriedActionKey("pay"), EntryWording: wording}
 	c.do("b", meeting.MinutesEdited{Entries: []meeting.EntryEdit{edit}})
-	c.do("b", meeting.ItemBegun{Item: c.get("b").Record.Items[3].ID})
+	c.do("b", meeting.ItemBegun{Item: c.get("b").Record.Items[2].ID})
 	c.do("a", conceal("roof"), conceal("staff"))
 	c.check(c.clerk.Follow(c.get("b")))
 	wantUnprinted(t, c.get("b").Record)
@@ -409,7 +417,7 @@ func TestTick_InPlannedMeetingHoldsInEarlierOne(t *testing.T) {
 	c := twoMeetings(t)
 	c.do("b", meeting.ActionDone{Action: "pay", Done: true})
 	estate := c.get("a").EstateFor("Committee", firstStart.AddDate(0, 0, 2))
-	bodies, err := estate.Next(estate.Actions, time.UTC, c.newID)
+	bodies, err := c.after(estate)
 	c.check(err)
 	c.do("extra", bodies...)
 	if actions := c.get("extra").View.Actions; len(actions) != 1 || !actions[0].Done {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 )
 
@@ -91,7 +92,7 @@ func TestRevision_WithholdsSubItemWhoseMonthAdvanced(t *testing.T) {
 
 func TestRevision_KeepsNewSubItemAboutAnotherMonth(t *testing.T) {
 	c := withSubItem(t)
-	ownAgenda, err := meeting.After(c.get("a").Record, c.newID)
+	ownAgenda, err := fixture.NextMeeting(c.get("a").Record, c.newID)
 	c.check(err)
 	c.do("a", conceal("staff"))
 

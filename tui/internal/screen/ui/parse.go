@@ -6,7 +6,6 @@ import (
 	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/tui/internal/text"
 )
@@ -20,10 +19,6 @@ func ParseInt(s string) (int, error) {
 	}
 	return n, nil
 }
-
-// ColumnSeparator matches the "|" or tab, with any surrounding space, between
-// the cells of a typed or pasted line.
-var ColumnSeparator = lazy.Regexp(`\s*[|\t]\s*`)
 
 // TrimListMarker returns a line of a pasted list of names without its number or bullet. It
 // accepts figures that are typed loosely, as in "1.Ann" and "2 - Bo". It keeps letters, which

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -64,7 +65,10 @@ func TestDocuments_HaveNoRawMarkupAndAPlaceToSign(t *testing.T) {
 			meeting.DecisionMade{ID: "d", Text: words}, meeting.Closed{})
 		checkDocuments(t, s.Backend.Replay(t, id))
 		ids := ""
-		next, err := meeting.After(s.Backend.Replay(t, id), func() meeting.ID { ids += "n"; return meeting.ID(ids) })
+		next, err := fixture.NextMeeting(s.Backend.Replay(t, id), func() meeting.ID {
+			ids += "n"
+			return meeting.ID(ids)
+		})
 		s.Assert(err == nil, "%v", err)
 		checkDocuments(t, story.OpenIn(t, l, next).M())
 	}

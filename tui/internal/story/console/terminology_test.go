@@ -140,7 +140,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 			s.Assert(len(m.Decisions) == 2 && m.Heads != nil && m.Heads.Head.Name == "Nguyễn Văn An" &&
 				m.Phase() == meeting.Ended,
 				"the meeting is incomplete: %+v, %+v", m.Decisions, m.Heads)
-			bodies, err := meeting.After(m, s.Backend.NewID)
+			bodies, err := fixture.NextMeeting(m, s.Backend.NewID)
 			s.Assert(err == nil, "%v", err)
 			for _, made := range []*meeting.Meeting{m, storytest.BuildMeeting(t, bodies)} {
 				for _, k := range paper.Kinds() {

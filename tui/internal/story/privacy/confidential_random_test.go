@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -325,7 +326,7 @@ func (r *closedSessionRun) checkDocuments(prefix string, m *meeting.Meeting) {
 
 func (r *closedSessionRun) checkNextMeeting() {
 	r.t.Helper()
-	bodies, err := meeting.After(r.m, r.newID)
+	bodies, err := fixture.NextMeeting(r.m, r.newID)
 	if err != nil {
 		return // the meeting has not begun
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -42,7 +43,7 @@ func publicOutputs(t *testing.T, m *meeting.Meeting) map[string]string {
 	t.Helper()
 	var data strings.Builder
 	ids := 0
-	next, err := meeting.After(m, func() meeting.ID { ids++; return meeting.ID(fmt.Sprint("new", ids)) })
+	next, err := fixture.NextMeeting(m, func() meeting.ID { ids++; return meeting.ID(fmt.Sprint("new", ids)) })
 	if err != nil || export.JSON(&data, m) != nil {
 		t.Fatalf("no next meeting or JSON: %v", err)
 	}

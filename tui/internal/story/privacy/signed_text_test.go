@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/search"
@@ -32,7 +33,7 @@ func TestSignedText_KeepsClosedSessionApart(t *testing.T) {
 	s.Assert(storytest.HasMarker(fmt.Sprint(paper.ConfidentialDocuments(m)[0])), "the closed session is not printed")
 
 	publicText, _ := m.Public().SignedText()
-	next, err := meeting.After(m, s.Backend.NewID)
+	next, err := fixture.NextMeeting(m, s.Backend.NewID)
 	s.Assert(err == nil, "no next meeting: %v", err)
 	public := map[string]any{
 		"stored text": text.Public, "public view": publicText, "search": search.Findings(m.Public()), "next meeting": next,

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
@@ -73,7 +74,7 @@ func TestAction_WithOwnerAtEndKeepsTaskInNextMeeting(t *testing.T) {
 	boldLabel := fmt.Sprint(document.Run{Text: "Action:", Bold: true})
 	storytest.WantText(t, storytest.PrintedMinutes(s), strings.TrimPrefix(task, "Repairs:"), boldLabel)
 
-	bodies, err := meeting.After(s.M(), s.Backend.NewID)
+	bodies, err := fixture.NextMeeting(s.M(), s.Backend.NewID)
 	s.Assert(err == nil, "there is no next meeting: %v", err)
 	actions := storytest.BuildMeeting(t, bodies).Actions
 	s.Assert(len(actions) == 1, "%d actions are carried", len(actions))

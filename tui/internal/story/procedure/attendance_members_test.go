@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
@@ -132,7 +133,7 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 				"vote %d is %+v", i+1, r)
 		}
 		n := 0
-		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.MemberID(n) })
+		next, err := fixture.NextMeeting(s.M(), func() meeting.ID { n++; return story.MemberID(100 + n) })
 		s.Assert(err == nil, "there is no next meeting: %v", err)
 		var names []string
 		for _, u := range next[0].(meeting.Created).Units {
@@ -244,7 +245,7 @@ func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 		s.Press("ctrl+s").WantError(meeting.ErrReason)
 		s.Press("rule 12", "ctrl+s").Show(ui.AttendanceScreen).WantText(text.QuorumNeeds, 10, "1/5, ít nhất 10")
 		n := 0
-		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.MemberID(n) })
+		next, err := fixture.NextMeeting(s.M(), func() meeting.ID { n++; return story.MemberID(100 + n) })
 		s.Assert(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(),
 			"the next meeting has a different quorum (error: %v)", err)
 		s.Press("ctrl+z").WantText(text.QuorumNeeds, 3, "1/2")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/story"
@@ -23,7 +24,7 @@ func TestClosing_AsksForDateOfNextMeeting(t *testing.T) {
 	s.WantMinutes("Lần họp tiếp theo: 08 giờ 30, ngày 10 tháng 12 năm 2021.")
 
 	n := 0
-	bodies, err := meeting.After(s.M(), func() meeting.ID { n++; return meeting.ID(fmt.Sprint("x", n)) })
+	bodies, err := fixture.NextMeeting(s.M(), func() meeting.ID { n++; return meeting.ID(fmt.Sprint("x", n)) })
 	s.Assert(err == nil, "no next meeting: %v", err)
 	next := bodies[0].(meeting.Created).Info
 	start := text.FormatDateTime(next.Locale, next.Start)

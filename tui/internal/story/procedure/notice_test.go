@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
@@ -53,7 +54,7 @@ func TestStaffMeeting_LeadsToNoticeOfConclusions(t *testing.T) {
 	s.Press("f7", "enter", "ctrl+s") // export again unchanged
 	s.Assert(len(s.Backend.Exported) == 2, "it was written %d times", len(s.Backend.Exported))
 
-	bodies, err := meeting.After(s.M(), id)
+	bodies, err := fixture.NextMeeting(s.M(), id)
 	s.Assert(err == nil, "no next meeting: %v", err)
 	was, next := s.M().Info, bodies[0].(meeting.Created).Info
 	s.Assert(next.Conclusions == meeting.Dated{} && next.City == was.City && len(was.Changes(next.Letterhead)) == 0,

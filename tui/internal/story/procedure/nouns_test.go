@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/due"
 	"thuky/meeting/lang"
@@ -290,7 +291,7 @@ func postsNextTime(t *testing.T, m *meeting.Meeting) map[string]string {
 
 func meetingFollowing(t *testing.T, m *meeting.Meeting) *meeting.Meeting {
 	t.Helper()
-	bodies, err := meeting.After(m, numberedIDs("next"))
+	bodies, err := fixture.NextMeeting(m, numberedIDs("next"))
 	if err != nil {
 		t.Fatal(err)
 	}

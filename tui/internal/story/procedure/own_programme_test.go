@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -134,7 +135,7 @@ func closeAndSchedule(s *story.Story) *meeting.Meeting {
 		bodies = append(bodies, meeting.ItemBegun{Item: it.ID})
 	}
 	last := story.Open(s.T, append(bodies, meeting.Closed{Draft: true}))
-	next, err := meeting.After(last.M(), last.Backend.NewID)
+	next, err := fixture.NextMeeting(last.M(), last.Backend.NewID)
 	s.Assert(err == nil, "there is no next meeting: %v", err)
 	return story.Open(s.T, next).M()
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
@@ -45,7 +46,7 @@ func TestSigners_OwnListHasAnyTitlesOrNobody(t *testing.T) {
 	wantSignatures(s, "Clerk: Eve Eggcup; Witness: Lil Lantern; Staff representative: ")
 
 	n := 0
-	next, err := meeting.After(s.M(), func() meeting.ID { n++; return meeting.ID(fmt.Sprint("x", n)) })
+	next, err := fixture.NextMeeting(s.M(), func() meeting.ID { n++; return meeting.ID(fmt.Sprint("x", n)) })
 	s.Assert(err == nil && strings.Contains(fmt.Sprintf("%+v", next), "{Title:Clerk Name: Role:secretary}"),
 		"the next meeting does not take the clerk from its own officers: %v", err)
 

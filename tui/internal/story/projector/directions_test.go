@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/due"
 	"thuky/meeting/paper"
@@ -74,7 +75,7 @@ func TestDirections_AreFollowedUpIfChosen(t *testing.T) {
 		"the reply is a direction")
 
 	storytest.TryToRecord(m, meeting.Closed{})
-	bodies, err := meeting.After(m, s.Backend.NewID)
+	bodies, err := fixture.NextMeeting(m, s.Backend.NewID)
 	s.Assert(err == nil, "no next meeting: %v", err)
 	carried := storytest.BuildMeeting(t, bodies).Carried()
 	s.Assert(len(carried) == 1, "carried %v", carried)

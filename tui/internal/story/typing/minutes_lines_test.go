@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -63,7 +64,7 @@ func staffMeetingBegun(t *testing.T) []meeting.Body {
 func publicText(s *story.Story) string {
 	s.T.Helper()
 	m := s.M()
-	next, err := meeting.After(m, s.Backend.NewID)
+	next, err := fixture.NextMeeting(m, s.Backend.NewID)
 	s.Assert(err == nil, "the next meeting: %v", err)
 	public := m.Public()
 	return storytest.PrintedMinutes(s) +
@@ -151,7 +152,7 @@ func TestLabelledLine_ShowsWhatItIs(t *testing.T) {
 func TestLabelledLine_ReachesNextMeetingOnce(t *testing.T) {
 	t.Parallel()
 	s := openPage(t).Press(plumberLine, "ctrl+d", "esc", "esc")
-	bodies, err := meeting.After(s.M(), s.Backend.NewID)
+	bodies, err := fixture.NextMeeting(s.M(), s.Backend.NewID)
 	s.Assert(err == nil, "the next meeting: %v", err)
 	item := meeting.NewItem{ID: "arising", Name: "Matters arising", Type: meeting.FollowUp}
 	bodies = append(bodies, meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID})

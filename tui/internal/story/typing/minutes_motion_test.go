@@ -7,6 +7,7 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/search"
@@ -36,7 +37,7 @@ func placesWith(s *story.Story, words string) (places []string) {
 	for _, f := range search.Findings(m) {
 		add("search", f.Name+" "+f.About)
 	}
-	next, err := meeting.After(m, s.Backend.NewID)
+	next, err := fixture.NextMeeting(m, s.Backend.NewID)
 	s.Assert(err == nil, "no next meeting: %v", err)
 	for _, b := range next {
 		payload, _ := meeting.EncodeBody(b)

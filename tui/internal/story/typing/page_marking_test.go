@@ -10,7 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting"
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
@@ -118,7 +118,7 @@ func TestFact_IncludesItsList(t *testing.T) {
 	s.Assert(!strings.Contains(s.LineWith("mower"), "decision"), "a clause is tagged as another decision")
 	m := savedPage(s)
 	wantNeverRecorded(s, m, "cheap")
-	next, err := meeting.After(m, s.Backend.NewID)
+	next, err := fixture.NextMeeting(m, s.Backend.NewID)
 	s.Assert(err == nil && strings.Contains(fmt.Sprint(next), "bucket"), "the next meeting lacks the list: %v", err)
 	s.Assert(strings.Contains(fmt.Sprint(paper.KindNamed("follow-ups").Build(m)), "bucket"),
 		"the action list lacks the list")

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
@@ -22,7 +23,7 @@ func TestPageText_ReachesDocumentsAndNextMeeting(t *testing.T) {
 			"%s has the header %q and the footer %q", d.File, d.PageHeader, d.PageFooter)
 	}
 	ids := 0
-	bodies, err := meeting.After(s.M(), func() meeting.ID { ids++; return meeting.ID(strings.Repeat("x", ids)) })
+	bodies, err := fixture.NextMeeting(s.M(), func() meeting.ID { ids++; return meeting.ID(strings.Repeat("x", ids)) })
 	keepsTexts := func(b meeting.Body) bool {
 		set, ok := b.(meeting.HouseStyleSet)
 		return ok && slices.Equal(set.PageHeader, header) && slices.Equal(set.PageFooter, footer)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -43,7 +44,7 @@ func nextAgenda(s *story.Story) string {
 func nextMeeting(s *story.Story) []meeting.Body {
 	s.T.Helper()
 	last := 0
-	bodies, err := meeting.After(s.M(), func() meeting.ID { last++; return meeting.ID(fmt.Sprint("next", last)) })
+	bodies, err := fixture.NextMeeting(s.M(), func() meeting.ID { last++; return meeting.ID(fmt.Sprint("next", last)) })
 	s.Assert(err == nil, "%v", err)
 	return bodies
 }

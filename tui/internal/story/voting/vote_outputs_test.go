@@ -123,7 +123,7 @@ func (o *outputTour) finish() {
 	events, _ := o.Backend.Events(story.MeetingID)
 	_, err := archive.Verify(story.MeetingID, events)
 	o.Assert(err == nil, "verifying the record: %v", err)
-	_, err = meeting.After(m, o.Backend.NewID)
+	_, err = fixture.NextMeeting(m, o.Backend.NewID)
 	o.Assert(err == nil, "preparing the next meeting: %v", err)
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -151,7 +152,7 @@ func TestMemberForm_SetsStakeForThisMeetingAndTheNext(t *testing.T) {
 	s.WantRow("Boris Quill", "1,200.125")
 	s.Show(ui.AgendaScreen).Press("enter", "enter")
 	last := 0
-	bodies, err := meeting.After(s.M(), func() meeting.ID { last++; return meeting.ID(fmt.Sprint("n", last)) })
+	bodies, err := fixture.NextMeeting(s.M(), func() meeting.ID { last++; return meeting.ID(fmt.Sprint("n", last)) })
 	s.Assert(err == nil, "%v", err)
 	next := export.DataOf(story.Open(t, bodies).M())
 	boris := next.Units[1]

@@ -478,7 +478,7 @@ func (w *witness) checkDocuments() {
 	var data struct {
 		Units  []struct{ Name, Status string }
 		Rounds []struct {
-			Election meeting.ID
+			Election meeting.ID `json:"title"`
 			Count    struct {
 				Verdict struct {
 					Names []struct {

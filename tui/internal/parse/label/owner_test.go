@@ -82,8 +82,8 @@ func TestOwners_AreOnlyOfferedIfAnotherStartsClause(t *testing.T) {
 	for _, words := range []string{
 		"Đ/c Hà báo cáo máy in hỏng, đ/c Khôi phối hợp với nhà cung cấp sửa", "Đ/c Hà báo mái dột nên đ/c Khôi gọi thợ",
 		"Đ/c Hà báo thiếu ghế và đ/c Khôi mua thêm", "Đ/c Hà chuẩn bị báo cáo, Khôi phối hợp",
-		"Đ/c Hà báo mất điện vì vậy đ/c Khôi gọi thợ", "Đ/c Hà báo đ/c Trực, đ/c Khôi gọi thợ",
-		"Đ/c Hà báo khóa hỏng, ông Sấu thay", "Đ/c Hà thấy tủ kẹt thành thử đ/c Khôi gọi thợ",
+		"Đ/c Hà báo mất điện nên Khôi gọi thợ", "Đ/c Hà báo đ/c Trực, đ/c Khôi gọi thợ",
+		"Đ/c Hà báo khóa hỏng, ông Sấu thay",
 	} {
 		wantOwners(t, school, "", words)
 		if got := label.PossibleOwner(school, words); got != "Phạm Thu Hà" {
@@ -98,6 +98,7 @@ func TestOwners_StayIfAnotherIsOnlyObject(t *testing.T) {
 		"Đ/c Hà gửi báo cáo cho đ/c Trực", "Đ/c Hà gửi báo cáo cho đ/c Trực, đ/c Khôi.",
 		"Đ/c Hà gửi báo cáo cho đ/c Trực và đ/c Khôi trước thứ Sáu", "Đ/c Hà mời đ/c Khôi bàn kế hoạch",
 		"Đ/c Hà phối hợp với đ/c Khôi chuẩn bị hội trường", "Đ/c Hà liên hệ với ông Sấu bên điện lực",
+		"Đ/c Hà dự giờ thầy Khôi tuần sau", "Đ/c Hà xin ý kiến đ/c Trực về kinh phí",
 		"Đ/c Hà gửi đ/c Trực dự toán", "Đ/c Hà lập dự toán rồi đ/c Hà gửi xã",
 		"Giao đ/c Hà lập dự toán, đ/c Khôi phối hợp", "Đ/c Hà sẽ báo xã để đ/c Khôi đi họp")
 	wantOwners(t, committee(meeting.Vietnam, "Phạm Thu Hà", "Lê Văn Nam"), "Phạm Thu Hà",

@@ -95,7 +95,7 @@ func (d *Directory) leading(line string, words []word, hasAccents bool) Match {
 // Mentions returns the names in line, in order. It leaves out a part of a person's name that may be an
 // ordinary word or belong to somebody else, as "Birch" does in "Tom Birch".
 func (d *Directory) Mentions(line string) (mentions []Match) {
-	words := split(line)
+	words := d.terms.split(line)
 	hasAccents := slices.ContainsFunc(words, word.hasAccents)
 	for at := 0; at < len(words); at++ {
 		m := d.leading(line, words[at:], hasAccents)

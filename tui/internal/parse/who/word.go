@@ -56,11 +56,13 @@ func (v vocabulary) split(line string) (words []word) {
 		}
 
 		text := line[start : start+length]
-		if v[text] == nil {
-			v[text] = newTerm(text)
+		t := v[text]
+		if t == nil {
+			t = newTerm(text)
+			v[text] = t
 		}
-		if v[text].key != "" {
-			words = append(words, word{v[text], start, start + length, line[end:start]})
+		if t.key != "" {
+			words = append(words, word{t, start, start + length, line[end:start]})
 		}
 		end = start + length
 	}

@@ -54,7 +54,7 @@ func honorificsInDocuments(m *meeting.Meeting) printedHonorifics {
 // keeps the honorifics that were known when it was written. A heading, a
 // quotation or a table row stays as it is.
 func (h printedHonorifics) applyToLine(line string) string {
-	if !isParagraphOrListItem(line) {
+	if len(h.byName) == 0 || !isParagraphOrListItem(line) {
 		return line
 	}
 	var out strings.Builder

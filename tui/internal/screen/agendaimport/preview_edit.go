@@ -45,7 +45,7 @@ func (p *preview) editItems(f widget.Frame, key string) (_ request.Request, ok b
 	switch {
 	case key == "ctrl+e" && p.itemToEdit() >= 0:
 		return ui.BuildDialog(func() dialog.Dialog { return p.itemForm(f, p.agenda.Items[p.itemToEdit()]) }), true
-	case key == endingsKey && p.agenda.Endings(p.Cursor) != nil:
+	case key == endingsKey && p.endings != nil:
 		return ui.BuildDialog(func() dialog.Dialog { return p.endingsList(f) }), true
 	}
 	return nil, false

@@ -460,17 +460,23 @@ func visitStrings(v reflect.Value, stringType reflect.Type, visit func(string)) 
 	case reflect.Pointer, reflect.Interface:
 		visitStrings(v.Elem(), stringType, visit)
 	case reflect.Slice:
+		if v.Type().Elem().Kind() <= reflect.Complex128 { // booleans or numbers, such as the marks of a ballot paper
+			return
+		}
 		for i := range v.Len() {
 			visitStrings(v.Index(i), stringType, visit)
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if f := v.Type().Field(i); f.IsExported() || f.Anonymous {
-				visitStrings(v.Field(i), stringType, visit)
+			// CanInterface answers for most exported fields, and is much quicker.
+			if field := v.Field(i); field.CanInterface() || isExportedOrEmbedded(v.Type().Field(i)) {
+				visitStrings(field, stringType, visit)
 			}
 		}
 	}
 }
+
+func isExportedOrEmbedded(f reflect.StructField) bool { return f.IsExported() || f.Anonymous }
 
 // ConfidentialTexts returns the lines of text that occur only in the
 // confidential parts of m, in no particular order. Before a screen shows text

@@ -58,6 +58,10 @@ func (m *Meeting) LookUpParticipant(p Person) Participant {
 // and reports whether exactly one matches. The name may include the person's
 // honorific, or both their honorific and job title.
 func (m *Meeting) FindParticipantByName(text string) (p Participant, unique bool) {
+	if text == "" { // such as the helper of most actions
+		return Participant{}, false
+	}
+
 	return m.findParticipant(func(p Person) bool {
 		if !strings.Contains(text, p.Name) {
 			return false
@@ -78,8 +82,12 @@ func (m *Meeting) findParticipant(match func(Person) bool) (first Participant, u
 		}
 	}
 	for _, u := range m.Units {
-		add(u.asRepresentedBy(u.Sent()))
-		add(u.asRepresentedBy(u.Substitute))
+		if sent := u.Sent(); sent.Name != "" && match(sent) {
+			add(u.asRepresentedBy(sent))
+		}
+		if u.Substitute.Name != "" {
+			add(u.asRepresentedBy(u.Substitute))
+		}
 	}
 	if len(found) == 0 {
 		for _, g := range m.Guests {

@@ -389,12 +389,17 @@ func (w *writer) membersChairsFirst() []*meeting.Unit {
 	if !w.Settings.Persons {
 		return w.M.Units
 	}
-	chairs := w.M.With(meeting.Chair)
+
+	isChair := map[string]bool{}
+	for _, o := range w.M.With(meeting.Chair) {
+		if o.Person.Name != "" {
+			isChair[name.Fold(o.Person.Name)] = true
+		}
+	}
+
 	var first, others []*meeting.Unit
 	for _, u := range w.M.Units {
-		attendee := u.Attendee().Name
-		isAttendee := func(o meeting.Officer) bool { return o.Person.Name != "" && name.Equal(o.Person.Name, attendee) }
-		if slices.ContainsFunc(chairs, isAttendee) {
+		if isChair[name.Fold(u.Attendee().Name)] {
 			first = append(first, u)
 		} else {
 			others = append(others, u)

@@ -3,6 +3,7 @@ package minutes
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -56,9 +57,12 @@ func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Election) int
 // list is printed at the vote, a ruling on a nominee during an earlier item
 // also gets its own sentence, unless the minutes are concise.
 func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Election, index int) bool {
-	if index >= w.countChangesBeforeNomineeListIsPrinted(t) {
-		return true
-	}
+	return index >= w.countChangesBeforeNomineeListIsPrinted(t) || w.isRulingBeforeVoteItem(t, index)
+}
+
+// isRulingBeforeVoteItem reports whether t.Course[index] is a ruling that gets its own sentence because
+// the list of nominees is printed at the vote, under another item.
+func (w *writer) isRulingBeforeVoteItem(t *meeting.Election, index int) bool {
 	c, vote := t.Course[index], w.votes.FirstRound(t)
 	_, ruled := c.Body.(meeting.NomineeRuled)
 	outsideVoteItem := c.Item != "" && (vote == nil || vote.Item != c.Item)
@@ -121,8 +125,10 @@ func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Ent
 		if t.From != "" || (w.concise && w.forReading) { // those have no list of nominees
 			continue
 		}
+
+		inList := sync.OnceValue(func() int { return w.countChangesBeforeNomineeListIsPrinted(t) })
 		for i, c := range t.Course {
-			if c.Item == item && w.reportsListChange(c) && w.isNomineeChangeReportedSeparately(t, i) {
+			if c.Item == item && w.reportsListChange(c) && (i >= inList() || w.isRulingBeforeVoteItem(t, i)) {
 				entries = append(entries,
 					w.newMinutesEntry(listChangeKey(t, i), entrySource{at: c.At},
 						func() { w.writeNominationChange(t, i) }))

@@ -153,6 +153,10 @@ var placeholder = lazy.Regexp(`\{[^}]*\}`)
 // fillsPlaceholders reports whether s is pattern with a few words in place of its placeholders.
 func fillsPlaceholders(s, pattern string) bool {
 	const maxWords = 4
+	if start, _, _ := strings.Cut(pattern, "{"); !strings.HasPrefix(s, start) {
+		return false // splitting is slow, and each item is compared with those of every type
+	}
+
 	literals := placeholder().Split(pattern, -1)
 	rest, found := strings.CutPrefix(s, literals[0])
 	for _, literal := range literals[1:] {

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/prose"
 	"thuky/meeting/paper/terms"
+	"thuky/meeting/tally"
 )
 
 // WriteBallotPaperTable writes a table of the marks on every ballot paper of
@@ -43,8 +44,9 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		s.LeadColumns = append(s.LeadColumns, votes)
 	}
 
+	signs := map[tally.Mark]string{}
 	for i, p := range published.Papers {
-		row := prose.MarkRow{Lead: []string{strconv.Itoa(i + 1)}, Marks: w.ballotLogCells(r, p)}
+		row := prose.MarkRow{Lead: []string{strconv.Itoa(i + 1)}, Marks: w.ballotLogCells(r, p, signs)}
 		if r.Rule.Weighted {
 			row.Lead = append(row.Lead, r.FormatVotes(w.Lang(), int(p.Votes)))
 		}
@@ -178,10 +180,14 @@ func (w *Writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 // marked, for the list of all ballot papers in the vote r. Each cell has an
 // abbreviation of the voter's choice, or the number of votes given to a
 // candidate.
-func (w *Writer) ballotLogCells(r *meeting.Round, p meeting.Paper) []string {
-	choices, cells := r.Choices(), make([]string, len(p.Marks))
+// signs holds the abbreviation of each mark on the earlier papers of r, and gains those of p.
+func (w *Writer) ballotLogCells(r *meeting.Round, p meeting.Paper, signs map[tally.Mark]string) []string {
+	cells := make([]string, len(p.Marks))
 	for i, mark := range p.Marks {
-		cells[i] = w.localise(ballot.FindChoice(choices, mark).Abbreviation)
+		if _, isKnown := signs[mark]; !isKnown {
+			signs[mark] = w.localise(ballot.FindChoice(r.Choices(), mark).Abbreviation)
+		}
+		cells[i] = signs[mark]
 	}
 	for i, amount := range p.Amounts {
 		if amount > 0 {

@@ -21,10 +21,15 @@ func lacksPapersReturned(m *meeting.Meeting, r *meeting.Round) bool {
 // KnownResult returns n, a candidate's result in the vote r, with zero for each
 // figure that depends on an assumed number of ballot papers. See also [meeting.Round.AsCounted].
 func KnownResult(m *meeting.Meeting, r *meeting.Round, n tally.NameResult) tally.NameResult {
-	n = r.AsCounted(n)
-	if !lacksPapersReturned(m, r) {
-		return n
+	if lacksPapersReturned(m, r) {
+		return withoutAssumedFigures(r, n)
 	}
+	return r.AsCounted(n)
+}
+
+// withoutAssumedFigures returns the [KnownResult] for n if the number of ballot papers returned in r is unknown.
+func withoutAssumedFigures(r *meeting.Round, n tally.NameResult) tally.NameResult {
+	n = r.AsCounted(n)
 	isCalculated := func(n tally.NameResult) bool { return n.Computed == tally.Disagree }
 	lacksAgainst := slices.ContainsFunc(r.Verdict.Names, isCalculated)
 	if lacksAgainst {
@@ -40,7 +45,10 @@ func KnownResult(m *meeting.Meeting, r *meeting.Round, n tally.NameResult) tally
 
 // knownResults returns the [KnownResult] of each candidate in r, in ballot order.
 func knownResults(m *meeting.Meeting, r *meeting.Round) []tally.NameResult {
-	return slice.Map(r.Verdict.Names, func(n tally.NameResult) tally.NameResult { return KnownResult(m, r, n) })
+	if !lacksPapersReturned(m, r) { // it searches the whole record, so ask it once
+		return slice.Map(r.Verdict.Names, r.AsCounted)
+	}
+	return slice.Map(r.Verdict.Names, func(n tally.NameResult) tally.NameResult { return withoutAssumedFigures(r, n) })
 }
 
 // resultOf returns the result of the named candidate, or the zero result if there is none.

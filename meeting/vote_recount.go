@@ -392,7 +392,7 @@ func paperContentAt(papers []Paper, at int) *Reading {
 
 // applyAgreedPaperContent corrects one ballot paper in a list to the marks that
 // the tellers agreed on after a recount. It appends the paper if it is missing.
-// The previous marks are kept in the paper's Mends field.
+// The previous marks are kept in the paper's Corrections field.
 func applyAgreedPaperContent(papers []Paper, b DifferenceSettled) []Paper {
 	if b.Paper > len(papers) {
 		return appendPapers(papers, b.Marks, b.Spoiled, []PaperVotes{b.PaperVotes})

@@ -23,7 +23,10 @@ var reprintSuffix = lang.Text{"-in-lai", "-reprint"}
 // isReprint reports whether the documents of m that have the named type may be worded differently
 // from the signed ones.
 func isReprint(m *meeting.Meeting, kind string) bool {
-	reworded := []string{"minutes", paper.ConfidentialKind, "extract", "reading", "full-record", "count"}
+	reworded := []string{
+		"minutes", paper.ConfidentialKind, "extract", "reading", "full-record", "count", "conclusions", "resolution",
+		"proposal",
+	}
 	return m.IsSignedWithoutText() && slices.Contains(reworded, kind)
 }
 

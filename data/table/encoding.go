@@ -74,6 +74,8 @@ func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, det
 		if zero%2 == 0 {
 			unmarked = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
 		}
+	case bytes.Contains(head, []byte("\n\x00")): // UTF-16 without a mark, whose English text is valid UTF-8 too
+		return nil, "", ErrUndetected
 	case chosen == UTF8, chosen != Windows1258 && isUTF8(head):
 		detected = UTF8
 	default:

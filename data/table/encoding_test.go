@@ -195,18 +195,19 @@ type tb interface {
 }
 
 func TestParse_UTF16WithoutMarkMustBeChosen(t *testing.T) {
-	const want = "Đơn vị"
-	for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
-		var raw []byte
-		for _, u := range utf16.Encode([]rune(want + "\n")) {
-			raw = order.AppendUint16(raw, u)
-		}
+	for _, want := range []string{"Đơn vị", "Name"} {
+		for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
+			var raw []byte
+			for _, u := range utf16.Encode([]rune(want + "\nAda\n")) {
+				raw = order.AppendUint16(raw, u)
+			}
 
-		if got, _, err := parseFirstLine(raw, UTF16); got != want || err != nil {
-			t.Errorf("%v, chosen: got %q, %v", order, got, err)
-		}
-		if got, _, err := parseFirstLine(raw, Auto); err == nil {
-			t.Errorf("%v, not chosen: got %q", order, got)
+			if got, _, err := parseFirstLine(raw, UTF16); got != want || err != nil {
+				t.Errorf("%v, chosen: got %q, %v", order, got, err)
+			}
+			if got, _, err := parseFirstLine(raw, Auto); err == nil {
+				t.Errorf("%v, not chosen: got %q", order, got)
+			}
 		}
 	}
 }

@@ -125,8 +125,8 @@ var errorTexts = map[error]lang.Text{
 	},
 	ErrUndetected: {
 		"dùng bảng mã không nhận ra được. " +
-			"Hãy thêm --encoding tcvn3, vni, windows-1258 hoặc windows-1252, hoặc lưu lại thành UTF-8",
-		"has an unknown encoding. Add --encoding tcvn3, vni, windows-1258 or windows-1252, or save it as UTF-8",
+			"Hãy thêm --encoding tcvn3, vni, windows-1258, windows-1252 hoặc utf-16, hoặc lưu lại thành UTF-8",
+		"has an unknown encoding. Add --encoding tcvn3, vni, windows-1258, windows-1252 or utf-16, or save it as UTF-8",
 	},
 	errNotUnicode: {
 		"không dùng bảng mã UTF-8. Hãy lưu lại tệp theo dạng CSV UTF-8", "is not UTF-8. Save the file as CSV UTF-8",

@@ -98,7 +98,7 @@ func (w *writer) nomineesStandApart(t *meeting.Election) bool {
 
 // hasBusinessAfterNominations reports whether the item of t reports a motion or tellers that were recorded
 // between its nominations and its first vote. It is false if the minutes would not list those nominations, or if
-// the secretary has placed or reworded the vote while it included them.
+// the secretary has placed the vote while it included them.
 func (w *writer) hasBusinessAfterNominations(t *meeting.Election) bool {
 	vote, item := w.votes.FirstRound(t), w.itemAboutElection(meeting.Balloting, t)
 	if vote == nil || t.From != "" || w.votes.PrintedUnder(vote) != item || !w.M.StoresPlan() {

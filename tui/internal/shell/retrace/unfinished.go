@@ -3,6 +3,7 @@ package retrace
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -152,8 +153,8 @@ func isFormOrPreview(d dialog.Dialog) bool {
 
 // note replaces the answer of d with its present input, or removes that answer if d has none.
 func (u *Unfinished) note(d dialog.Dialog) {
-	title, typed := dialog.Describe(d)
-	present := answer{title: title, Typed: typed, Agenda: newmeeting.AgendaIn(d)}
+	_, typed := dialog.Describe(d)
+	present := answer{title: identify(d), Typed: typed, Agenda: newmeeting.AgendaIn(d)}
 	switch at, hasInput := u.indexOf(d), dialog.HasUndraftedInput(d); {
 	case hasInput && at >= 0:
 		u.answers[at] = present
@@ -166,8 +167,14 @@ func (u *Unfinished) note(d dialog.Dialog) {
 
 // indexOf returns the index of the answer of d, or -1 if there is none. d may be nil.
 func (u *Unfinished) indexOf(d dialog.Dialog) int {
-	title, _ := dialog.Describe(d)
+	title := identify(d)
 	return slices.IndexFunc(u.answers, func(a answer) bool { return a.title == title })
+}
+
+// identify returns a text that tells d from the other open dialogs. It is never stored.
+func identify(d dialog.Dialog) string {
+	title, _ := dialog.Describe(d)
+	return fmt.Sprintf("%T %s", d, title)
 }
 
 // Save returns the command that saves the answers, or nil if they are unchanged or a save is under way.

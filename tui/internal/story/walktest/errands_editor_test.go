@@ -95,7 +95,7 @@ func editorErrands(t *testing.T) []scenario {
 
 // useIdleEditor makes the secretary's own editor a program that exits at once. The files that wait
 // for that editor are deleted after t.
-func useIdleEditor(t *testing.T) {
+func useIdleEditor(t testing.TB) {
 	folder := t.TempDir()
 	t.Setenv("TMPDIR", folder)
 	t.Setenv("TMP", folder)

@@ -1,0 +1,259 @@
+package walktest_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+)
+
+// A meetingSize says how large a generated meeting is.
+type meetingSize struct{ members, candidates, items, words int }
+
+var (
+	usualSize    = meetingSize{members: 15, candidates: 4, items: 8, words: 1000}
+	congressSize = meetingSize{members: 500, candidates: 60, items: 30, words: 20000}
+)
+
+// seats returns the number of candidates who can win.
+func (s meetingSize) seats() int { return s.candidates * 3 / 4 }
+
+// A vocabulary has the parts of generated names and sentences. Each field lists alternatives, divided by "|".
+type vocabulary struct {
+	nameParts [3]string
+	words     string
+	openings  string // each takes a person's name
+}
+
+var vocabularies = map[lang.Lang]vocabulary{
+	lang.English: {
+		nameParts: [3]string{
+			"Alma|Boris|Cleo|Dara|Emil|Freya|Gus|Hattie|Ivo|Juno|Kit|Lorna|Milo|Nell|Otto|Petra|Rufus|Sadie|Theo|Una",
+			"|||Ann|Lee|Jo",
+			"Reed|Quill|Vane|Moss|Frost|Thistle|Larch|Wren|Pebble|Marsh|Finch|Gorse|Heath|Sedge|Rook|Tarn|Birch|Fallow",
+		},
+		words: "the|the|of|and|to|for|in|with|that|should|was|had been|would not|branch|budget|subscriptions|training|" +
+			"volunteers|the annual report|repairs|insurance|last year|grant|review|delayed|approved|regional|members|" +
+			"hall|newsletter|£1,250|12 per cent|by 30 June|on Tuesday|accounts,|survey|lease|safety|recieved|proposal",
+		openings: "%s said that|%s asked whether|In reply, %s noted|According to %s,|The report by %s covered",
+	},
+	lang.Vietnamese: {
+		nameParts: [3]string{
+			"Nguyễn|Trần|Lê|Phạm|Huỳnh|Võ|Phan|Trương|Đinh|Lâm|Tô|Lương",
+			"Văn|Thị|Gia|Bảo|Kim|Hoài|Đình|Mỹ",
+			"Mẫu|Mây|Suối|Trúc|Sen|Đào|Tùng|Bách|Khuê|Nguyệt|Cúc|Lộc|Thuận|Diệp|Quế|Vân",
+		},
+		words: "và|của|những|cho|tại|đã|sẽ|chưa|cần|được|chi hội|hội phí|tập huấn|ngân sách|làng nghề|sửa chữa|" +
+			"hội viên|nhiệm kỳ|thống nhất|rà soát|khen thưởng|vốn vay|thị trường,|sản phẩm|an toàn|quy chế|bổ sung|" +
+			"25 triệu đồng|12%|trước ngày 30/6|quý II|khó khăn|giải pháp|nguyên liệu|truyền thông|sử lý|đề xuất",
+		openings: "Đồng chí %s cho rằng|Ông %s hỏi về|Bà %s đề nghị|Theo đại biểu %s,|Tham luận của %s nêu",
+	},
+}
+
+// A preparedMeeting is a record from which the program can start many times.
+type preparedMeeting struct {
+	backend *story.Backend
+	clock   story.Clock
+	meeting *meeting.Meeting
+}
+
+// A generator records a meeting with seeded names and text.
+type generator struct {
+	vocabulary
+	tb      testing.TB
+	size    meetingSize
+	random  *rand.Rand
+	setup   meeting.Setup
+	backend *story.Backend
+	clock   story.Clock
+}
+
+// meetingStates names the states of a generated meeting, in order.
+var meetingStates = []string{"planned", "running", "counting", "closed"}
+
+// prepareMeetings returns a meeting in each of meetingStates. It has a roll call, debates with
+// motions and actions, and an election by ballot papers.
+func prepareMeetings(tb testing.TB, l lang.Lang, size meetingSize) map[string]preparedMeeting {
+	g := &generator{
+		vocabulary: vocabularies[l], tb: tb, size: size, random: rand.New(rand.NewPCG(1, 2)),
+		backend: story.NewBackend(),
+	}
+	prepared := map[string]preparedMeeting{}
+	for i, advance := range []func(){func() { g.plan(l) }, g.debate, g.count, g.close} {
+		advance()
+		prepared[meetingStates[i]] = preparedMeeting{g.backend.Clone(), g.clock, g.backend.Replay(tb, story.MeetingID)}
+	}
+	return prepared
+}
+
+func (g *generator) record(bodies ...meeting.Body) {
+	g.backend.Record(g.tb, story.MeetingID, &g.clock, bodies...)
+}
+
+func (g *generator) oneOf(alternatives string) string {
+	all := strings.Split(alternatives, "|")
+	return all[g.random.IntN(len(all))]
+}
+
+// phrase returns at least n random words.
+func (g *generator) phrase(n int) string {
+	var words []string
+	for len(words) < n {
+		words = append(words, strings.Fields(g.oneOf(g.words))...)
+	}
+	return strings.TrimSuffix(strings.Join(words, " "), ",")
+}
+
+func (g *generator) anyMember() meeting.NewUnit { return g.setup.Units[g.random.IntN(g.size.members)] }
+
+// plan creates the meeting. Its last three items are the nominations, the ballot and the closing.
+func (g *generator) plan(l lang.Lang) {
+	conference := story.Conference(0).Setup
+	g.setup = conference
+	if l == lang.English {
+		created, _ := standardMeeting("annual", 0)[0].(meeting.Created)
+		g.setup = meeting.Setup{Info: created.Info}
+	}
+	g.setup.Info.Settings.Persons = true
+
+	for i := range g.size.items {
+		g.setup.Items = append(g.setup.Items[:i:i], meeting.NewItem{
+			ID: story.ItemID(i), Name: name.Capitalise(g.phrase(6)), Type: meeting.Discussion, Minutes: 10,
+		})
+	}
+	last := g.setup.Items[g.size.items-3:]
+	g.setup.Items[0].Type = meeting.RollCall
+	last[0].Type, last[1].Type, last[2].Type = meeting.Nomination, meeting.Balloting, meeting.Closing
+
+	election := conference.Elections[0]
+	election.Name = lang.Text{lang.English: "Council", lang.Vietnamese: "Ban Chấp hành"}[l]
+	election.Rule.Quota, election.Rule.Marks = g.size.seats(), g.size.seats()
+	g.setup.Elections = []meeting.NewElection{election}
+
+	g.addPeople()
+	g.record(meeting.NewMeetingEvents(g.setup, meeting.ConciseMinutes)...)
+}
+
+func (g *generator) addPeople() {
+	isTaken := map[string]bool{}
+	for len(g.setup.Units) < g.size.members {
+		parts := g.oneOf(g.nameParts[0]) + " " + g.oneOf(g.nameParts[1]) + " " + g.oneOf(g.nameParts[2])
+		fullName := strings.Join(strings.Fields(parts), " ")
+		if !isTaken[fullName] {
+			isTaken[fullName] = true
+			g.setup.Units = append(g.setup.Units, meeting.NewUnit{ID: story.MemberID(len(isTaken)), Name: fullName})
+		}
+	}
+
+	g.setup.Officers = []meeting.Officer{
+		{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: g.setup.Units[0].Name}},
+		{ID: "o2", Role: meeting.HeadTeller, Person: meeting.Person{Name: g.setup.Units[g.size.members-1].Name}},
+	}
+}
+
+// debate takes the roll, and writes all the text. The last debate is left running.
+func (g *generator) debate() {
+	bodies := []meeting.Body{meeting.ItemBegun{Item: story.ItemID(0)}}
+	for arrivals := range slices.Chunk(g.setup.Units, 5) {
+		marked := meeting.UnitsMarked{Status: meeting.Present}
+		for _, member := range arrivals {
+			marked.Units = append(marked.Units, member.ID)
+		}
+		bodies = append(bodies, marked)
+	}
+
+	debates := g.setup.Items[1 : g.size.items-3]
+	for i, item := range debates {
+		action := meeting.NewAction{
+			ID: "a" + item.ID, Text: name.Capitalise(g.phrase(10)), Owner: g.anyMember().Name, Due: "2021-06-30",
+		}
+		bodies = append(bodies, meeting.ItemBegun{Item: item.ID}, g.minutesOf(item.ID, g.size.words/len(debates)),
+			meeting.ActionGiven{NewAction: action})
+		if i%3 == 1 {
+			g.record(append(bodies, g.motion("m"+item.ID)...)...)
+			g.declare("m" + item.ID)
+			bodies = nil
+		}
+	}
+	g.record(bodies...)
+}
+
+// minutesOf returns an edit that writes at least the given number of words under item.
+func (g *generator) minutesOf(item meeting.ID, words int) (edit meeting.MinutesEdited) {
+	order := meeting.SectionOrder{Section: meeting.ItemSection(item)}
+	for words > 0 {
+		entry := meeting.EntryEdit{Key: meeting.TypedTextKey(meeting.ID(fmt.Sprint(item, "t", len(order.Keys))))}
+		for range 1 + g.random.IntN(4) {
+			line := fmt.Sprintf(g.oneOf(g.openings), g.anyMember().Name) + " " + g.phrase(5+g.random.IntN(20)) + ". " +
+				name.Capitalise(g.phrase(5+g.random.IntN(20))) + g.oneOf(".|.|.|")
+			entry.Lines, words = append(entry.Lines, line), words-len(strings.Fields(line))
+		}
+		edit.Entries, order.Keys = append(edit.Entries, entry), append(order.Keys, entry.Key)
+	}
+	edit.Orders = []meeting.SectionOrder{order}
+	return edit
+}
+
+// motion returns the events of a motion that has been counted.
+func (g *generator) motion(id meeting.ID) []meeting.Body {
+	rule, voters := meeting.MotionRule(), g.size.members
+	totals := tally.Totals{Returned: voters, Valid: voters, Names: []tally.Votes{{Agree: voters - 2, Disagree: 2}}}
+	return []meeting.Body{
+		meeting.RoundOpened{ID: id, Question: name.Capitalise(g.phrase(8)), Rule: &rule},
+		meeting.TotalsEntered{Round: id, Totals: totals},
+	}
+}
+
+func (g *generator) declare(round meeting.ID) {
+	m := g.backend.Replay(g.tb, story.MeetingID)
+	declared, err := m.Declare(m.Round(round), "")
+	if err != nil {
+		g.tb.Fatal(err)
+	}
+	g.record(declared)
+}
+
+// papersLeft is the number of ballot papers that remain to be entered in the state "counting".
+const papersLeft = 3
+
+// count nominates the candidates, and enters all but the last ballot papers.
+func (g *generator) count() {
+	bodies := []meeting.Body{meeting.ItemBegun{Item: story.ItemID(g.size.items - 3)}}
+	for _, member := range g.setup.Units[:g.size.candidates] {
+		bodies = append(bodies, meeting.Nominated{
+			Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "c" + member.ID, Unit: member.ID},
+		})
+	}
+
+	bodies = append(bodies, meeting.NominationsClosed{Election: story.MinistryAward},
+		meeting.ItemBegun{Item: story.ItemID(g.size.items - 2)},
+		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward},
+		meeting.PapersIssued{Round: "r1", Issued: g.size.members})
+	g.record(append(bodies, g.papers(g.size.members-papersLeft)...)...)
+}
+
+// papers returns n ballot papers, most of which mark the first candidates.
+func (g *generator) papers(n int) (bodies []meeting.Body) {
+	seats, others := g.size.seats(), g.size.candidates-g.size.seats()
+	for i := range n {
+		marks := story.Marks(strings.Repeat("a", seats) + strings.Repeat("-", others))
+		if i%3 == 0 {
+			marks[g.random.IntN(seats)], marks[seats+g.random.IntN(others)] = tally.None, tally.Agree
+		}
+		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: marks})
+	}
+	return bodies
+}
+
+func (g *generator) close() {
+	g.record(g.papers(papersLeft)...)
+	g.declare("r1")
+	g.record(meeting.ItemBegun{Item: story.ItemID(g.size.items - 1)}, meeting.Closed{Draft: true})
+}

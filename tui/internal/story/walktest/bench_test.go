@@ -1,0 +1,262 @@
+package walktest_test
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"regexp"
+	"runtime"
+	"runtime/pprof"
+	"slices"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/teadriver"
+	"thuky/tui/internal/widget/dialog"
+)
+
+var (
+	slowestCount = flag.Int("slowest", 10, "the number of steps that the benchmark prints")
+	onlyCommands = flag.String("commands", "", "time only the commands that match")
+)
+
+// BenchmarkEveryCommand gives every command of the menu, and types in and answers its dialogs. It does
+// so in a usual meeting and in a congress, and prints the slowest steps of the congress, one for each command.
+//
+// A step is one key. Its time is the processor time of Update and View, for the key and for each message
+// that follows from it. Background commands do not count. The target is 100 ms.
+//
+// To time one language and state, use a pattern such as -bench EveryCommand/en/closed. In a
+// profile, the label "command" marks the timed work; see the -tagfocus flag of go tool pprof.
+func BenchmarkEveryCommand(b *testing.B) {
+	useIdleEditor(b)
+	var steps []comparedStep
+	for _, language := range []struct {
+		name string
+		lang lang.Lang
+	}{{"en", lang.English}, {"vi", lang.Vietnamese}} {
+		b.Run(language.name, func(b *testing.B) {
+			usual, congress := prepareMeetings(b, language.lang, usualSize), prepareMeetings(b, language.lang,
+				congressSize)
+			for _, state := range meetingStates {
+				b.Run(state, func(b *testing.B) {
+					sc := scenario{name: language.name + "/" + state, lang: language.lang}
+					steps = append(steps, compareMeetings(b, sc, usual[state], congress[state])...)
+				})
+			}
+		})
+	}
+	printSlowest(steps)
+}
+
+// A timedStep identifies the presses of one key during one command. All characters count as one key.
+type timedStep struct{ command, key string }
+
+// A comparedStep has the longest time that a step took in each meeting.
+type comparedStep struct {
+	timedStep
+	scenario        string
+	usual, congress time.Duration // usual is 0 if only the congress has the step
+}
+
+// compareMeetings times every command in both meetings, and returns the steps of the congress.
+func compareMeetings(b *testing.B, sc scenario, usual, congress preparedMeeting) (steps []comparedStep) {
+	var inUsual, inCongress map[timedStep]time.Duration
+	for b.Loop() {
+		inUsual, inCongress = timeCommands(b, sc, usual), timeCommands(b, sc, congress)
+	}
+
+	for step, took := range inCongress {
+		steps = append(steps, comparedStep{step, sc.name, inUsual[step], took})
+	}
+	b.ReportMetric(float64(len(steps)), "steps")
+	b.ReportMetric(milliseconds(slices.Max(slices.Collect(maps.Values(inCongress)))), "ms/slowest-step")
+	return steps
+}
+
+func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }
+
+// printSlowest prints the slowest step of each of the slowest commands.
+func printSlowest(steps []comparedStep) {
+	slices.SortFunc(steps, func(a, b comparedStep) int { return cmp.Compare(b.congress, a.congress) })
+	fmt.Fprintf(os.Stdout, "%11s %10s %6s  %-11s  %s\n", "congress", "usual", "growth", "meeting", "command: key")
+
+	isPrinted := map[string]bool{}
+	for _, s := range steps {
+		if isPrinted[s.command] || len(isPrinted) == *slowestCount {
+			continue
+		}
+		isPrinted[s.command] = true
+
+		growth := "–"
+		if s.usual > 0 {
+			growth = fmt.Sprintf("×%.0f", s.congress.Seconds()/s.usual.Seconds())
+		}
+		fmt.Fprintf(os.Stdout, "%8.0f ms %7.1f ms %6s  %-11s  %s: %s\n",
+			milliseconds(s.congress), milliseconds(s.usual), growth, s.scenario, s.command, s.key)
+	}
+}
+
+// A stopwatch is a Bubble Tea model that times the program. Like Bubble Tea, it draws after each message.
+type stopwatch struct {
+	*tui.App
+	view    tea.View
+	step    timedStep
+	elapsed time.Duration // since the key of step
+	longest map[timedStep]time.Duration
+}
+
+func (s *stopwatch) View() tea.View { return s.view }
+
+func (s *stopwatch) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
+	switch msg := msg.(type) {
+	case tea.KeyPressMsg:
+		s.step.key, s.elapsed = msg.String(), 0
+		if msg.Text != "" {
+			s.step.key = "typing"
+		}
+	case tea.PasteMsg:
+		s.step.key, s.elapsed = "paste", 0
+	}
+
+	pprof.Do(context.Background(), pprof.Labels("command", s.step.command), func(context.Context) {
+		start := threadTime()
+		_, cmd = s.App.Update(msg)
+		s.view = s.App.View()
+		s.elapsed += threadTime() - start
+	})
+	s.longest[s.step] = max(s.longest[s.step], s.elapsed)
+	return s, cmd
+}
+
+// A timedWalker gives commands in a prepared meeting. A restart replays the record, so it restarts
+// the program only after a command that has changed something.
+type timedWalker struct {
+	*walker
+	b        *testing.B
+	prepared preparedMeeting
+	watch    stopwatch
+	atStart  string // see situation
+}
+
+// timeCommands returns the longest time of each step of each command in the prepared meeting.
+func timeCommands(b *testing.B, sc scenario, prepared preparedMeeting) map[timedStep]time.Duration {
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+
+	w := &timedWalker{walker: &walker{route: route{scenario: sc}}, b: b, prepared: prepared}
+	w.watch.longest = map[timedStep]time.Duration{}
+	w.restart()
+	isWanted := regexp.MustCompile(*onlyCommands).MatchString
+	for _, m := range w.allMoves() {
+		if isWanted(m.command) {
+			w.timeMove(m)
+		}
+		if w.Ended() || w.situation() != w.atStart {
+			w.restart()
+		}
+	}
+
+	for _, f := range w.faults {
+		b.Errorf("%s\n%s", f.summary, f.detail)
+	}
+	return w.watch.longest
+}
+
+// restart starts the program on a new copy of the prepared meeting.
+func (w *timedWalker) restart() {
+	tb, clock := walkTB{w.b, w.walker}, w.prepared.clock
+	w.Story = &story.Story{T: tb, Backend: w.prepared.backend.Clone(), Clock: &clock}
+	options := tui.Options{Now: clock.Now, Theme: "dark", OnPanic: teadriver.FailOnPanic(tb)}
+	w.route.inLanguage(&options)
+	app, err := tui.New(w.Backend, options)
+	if err != nil {
+		w.b.Fatal(err)
+	}
+
+	w.watch = stopwatch{App: app, step: timedStep{"(open)", "first frames"}, longest: w.watch.longest}
+	w.App, w.Program, w.replayed = app, teadriver.Start(tb, &w.watch, 120, 36), w.prepared.meeting
+	w.atStart = w.situation()
+}
+
+// situation summarises the state that a command may leave behind, apart from the selection.
+func (w *timedWalker) situation() string {
+	c := w.controls()
+	_, isCovered := c.RoomState()
+	return fmt.Sprint(len(w.events()), w.Backend.Order, c.NextStep(), len(c.Dialogs()), c.Gathered(), isCovered,
+		w.Backend.Settings)
+}
+
+// allMoves returns each command of the menu, on the first tab that has it. It adds typing on every tab.
+func (w *timedWalker) allMoves() (moves []move) {
+	isListed := map[string]bool{}
+	for tab := 1; tab <= len(ui.ScreenNames); tab++ {
+		w.goTo(tab)
+		if w.controls().Screen() != tab-1 { // the meeting lacks this tab
+			continue
+		}
+		for _, command := range w.commands() {
+			if !isListed[command] || command == typeWords {
+				isListed[command], moves = true, append(moves, move{tab: tab, command: command})
+			}
+		}
+	}
+	return moves
+}
+
+func (w *timedWalker) goTo(tab int) {
+	w.watch.step.command = "(change tab)"
+	w.aim(move{tab: tab})
+}
+
+// timeMove gives the command of m, and answers the dialogs that follow.
+func (w *timedWalker) timeMove(m move) {
+	defer func() {
+		if cause := recover(); cause != nil && cause != (stopWalk{}) {
+			panic(cause)
+		}
+	}()
+
+	w.goTo(m.tab)
+	w.doing, w.watch.step.command = m.command, particulars.ReplaceAllString(m.command, "…")
+	switch m.command {
+	case typeWords:
+		w.watch.step.command = "(keys on " + ui.ScreenNames[m.tab-1][lang.English] + ")"
+		w.press("down", "up")
+		w.write("An 12")
+		w.press("enter")
+	case nextStepKey:
+		w.press("f4")
+	default:
+		w.chooseFromMenu(m.command)
+	}
+
+	const mostDialogs = 3
+	for n := 0; n < mostDialogs && !w.Ended() && w.dialog() != nil; n++ {
+		w.typeAndAnswer(w.dialog())
+	}
+	if !w.Ended() && w.dialog() == nil && w.controls().IsInEditor() {
+		w.write("An")
+		w.press("esc")
+	}
+}
+
+// typeAndAnswer answers d. If d is a list, it first searches it, which the generic answer does not.
+func (w *timedWalker) typeAndAnswer(d dialog.Dialog) {
+	switch d.(type) {
+	case *dialog.Pick, *dialog.Checks:
+		w.press("a", "n", "backspace", "backspace")
+	}
+	if w.dialog() == d {
+		w.answer(d, true)
+	}
+}

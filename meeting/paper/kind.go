@@ -92,9 +92,12 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 // apply to the meeting, and not be extras that few meetings use. Forms for
 // counting by hand are needed only if the tellers report totals instead of
 // entering each ballot paper.
-func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
+func (k Kind) IsNeededBy(m *meeting.Meeting) bool { return !k.isExtraFor(m) && k.AppliesTo(m) }
+
+// isExtraFor reports whether m does without documents of type k, even if it has any.
+func (k Kind) isExtraFor(m *meeting.Meeting) bool {
 	neededIf := rowNamed(k.Name).neededIf
-	return (neededIf == nil || neededIf(m)) && k.AppliesTo(m)
+	return neededIf != nil && !neededIf(m)
 }
 
 // SignerChoices returns the options for who signs documents of type k, with the

@@ -50,7 +50,7 @@ func (in membership) includes(k Kind, m *meeting.Meeting) bool {
 	if in.when != nil {
 		return in.when(m)
 	}
-	return k.IsNeededBy(m) && len(k.Build(m)) > 0
+	return !k.isExtraFor(m) && len(k.Build(m)) > 0
 }
 
 // plansPledge reports whether the pledge has a text and is to be signed at the meeting.

@@ -103,3 +103,22 @@ func TestEnglish_CorrectsSlipsWithSystemWordList(t *testing.T) {
 		"monday": "Monday", "didnt": "didn't", "color": "colour", "thecouncil": "the council",
 	})
 }
+
+func TestChecker_JudgesWordAgainAfterChange(t *testing.T) {
+	checker := checkerFor(spelling.English("hall"))
+	for i, step := range []struct {
+		change  func()
+		unknown int
+	}{
+		{func() {}, 1},
+		{func() { checker.Add("zorp") }, 0},
+		{func() { checker.Remove("zorp") }, 1},
+		{func() { checker.SetLanguage(spelling.English("hall zorp")) }, 0},
+	} {
+		step.change()
+		line := "zorp" + strings.Repeat(" hall", i+1) // a new line, with a word that was judged before
+		if got := checker.Unknown(line); len(got) != step.unknown {
+			t.Errorf("step %d: %q has %d unknown words, want %d", i, line, len(got), step.unknown)
+		}
+	}
+}

@@ -39,6 +39,7 @@ type Checker struct {
 	language Language
 	added    map[string]bool
 	cache    map[string]Ranges // the results of Unknown, by line
+	isKnown  map[string]bool   // the results of knows for the lines in cache, by word
 }
 
 // SetLanguage sets the language, which may be nil.
@@ -73,14 +74,19 @@ func (c *Checker) Unknown(line string) Ranges {
 	if found, ok := c.cache[line]; ok {
 		return found
 	}
+	if c.cache == nil || len(c.cache) >= maxCachedLines {
+		c.cache, c.isKnown = map[string]Ranges{}, map[string]bool{}
+	}
+
 	var found Ranges
 	for r := range wordsToCheck(line) {
-		if !c.knows(straighten(line[r.From:r.To])) {
+		word := straighten(line[r.From:r.To])
+		if _, isChecked := c.isKnown[word]; !isChecked {
+			c.isKnown[word] = c.knows(word)
+		}
+		if !c.isKnown[word] {
 			found = append(found, r)
 		}
-	}
-	if c.cache == nil || len(c.cache) >= maxCachedLines {
-		c.cache = map[string]Ranges{}
 	}
 	c.cache[line] = found
 	return found

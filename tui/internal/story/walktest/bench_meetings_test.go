@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 )
@@ -85,6 +86,12 @@ func prepareMeetings(tb testing.TB, l lang.Lang, size meetingSize) map[string]pr
 		vocabulary: vocabularies[l], tb: tb, size: size, random: rand.New(rand.NewPCG(1, 2)),
 		backend: story.NewBackend(),
 	}
+	for _, kind := range paper.Kinds() { // the real backend exports them all
+		if offered, _ := g.backend.Papers(); !slices.Contains(offered, kind.Name) {
+			g.backend.ExtraDocuments = append(g.backend.ExtraDocuments, kind.Name)
+		}
+	}
+
 	prepared := map[string]preparedMeeting{}
 	for i, advance := range []func(){func() { g.plan(l) }, g.debate, g.count, g.close} {
 		advance()

@@ -235,6 +235,7 @@ func (w *timedWalker) timeMove(m move) {
 		w.write("An 12")
 		w.press("enter")
 	case nextStepKey:
+		w.watch.step.command = nextStepKey
 		w.press("f4")
 	default:
 		w.chooseFromMenu(m.command)

@@ -43,7 +43,7 @@ func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
 func TestHeads_AnnouncedForNextYear(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("ctrl+o")
 	headsOffice := text.TermOffice.With(s.M().Info.Head)
-	s.Press("tab", "tab", "right", "tab", "05/QĐ-CTĐ1", "tab", "ngày 15 tháng 12 năm 2020")
+	s.Press("tab", "tab", "left", "tab", "05/QĐ-CTĐ1", "tab", "ngày 15 tháng 12 năm 2020")
 	s.Answer(headsOffice, "Vụ trưởng Vụ Hợp tác quốc tế").Press("tab", "tab", "Chánh Văn phòng Bộ", "ctrl+s")
 	h := s.M().Heads
 	s.Assert(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1",

@@ -11,13 +11,13 @@ import (
 func TestHeads_NeedChoiceIfHeadingDoesNotSayHow(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, "Dự kiến Cụm trưởng, Cụm phó năm sau")
-	for key, want := range map[string]string{"right": "nghe công bố", "left": "!công bố"} {
+	for key, want := range map[string]string{"left": "nghe công bố", "right": "!công bố"} {
 		s := inVietnamese(h.Copy().Open()).Choose(text.HeadsAnnounce).Press("Vụ Mưa", "enter", "Cục Nắng")
 		s.WantRow("Hình thức", "chưa chọn")
 		s.WantNoEvents(func() { s.Press("f4").WantText(text.HeadsHowMissing) })
 
 		s.Press(key, "f4")
-		if key == "left" {
+		if key == "right" {
 			s.Press("enter") // an agreement is declared
 		}
 		storytest.WantText(t, textOf(s.M(), "minutes"), "Vụ Mưa làm Cụm trưởng", want)

@@ -34,7 +34,7 @@ func closedWithoutHonorifics(t *testing.T) *story.Story {
 	s := story.Open(t, append(bodies, storytest.ConciseStyle))
 	s.Press("space", "Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày báo cáo.", "esc", "f4", "f4")
 	s.Press("shift+tab", "end", " gồm Vũ Văn Kỷ (Tổ trưởng); Ngô Thị Canh", "tab").CountHands("5")
-	s.Press("f4", "f4", "Đỗ Thị Bính", "tab", "tab", "right", "ctrl+s")
+	s.Press("f4", "f4", "Đỗ Thị Bính", "tab", "tab", "left", "ctrl+s")
 	s.Press("f8", "enter")
 	s.WantMinutes("Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày", "gồm Vũ Văn Kỷ (Tổ trưởng); Ngô Thị Canh")
 	return s

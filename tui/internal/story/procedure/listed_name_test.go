@@ -26,7 +26,7 @@ func TestListedName_KeepsSurnameThatLooksLikeHonorific(t *testing.T) {
 		s := story.Open(t, surnamedOng()).Choose(command)
 		s.Press("Ông Văn Bốn", "f4")
 		if command == text.HeadsAnnounce {
-			s.Press("right", "f4") // they were announced
+			s.Press("left", "f4") // they were announced
 		}
 		minutes := storytest.MinutesAsMarkdown(t, s.M())
 		s.Assert(s.App.Controls().Dialog() == nil, "the form is still open")

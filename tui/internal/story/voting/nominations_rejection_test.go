@@ -33,7 +33,9 @@ func TestNominees_RejectionNeedsAnAnswer(t *testing.T) {
 			s := atNominees(t).Press("cy", "enter", typed)
 			s.Want("Add the line “Re-open nominations”", "Add the line “None of these”")
 			wantBallot(s.Press("enter", "ctrl+y"), "", "Cy Marsh")
-			wantBallot(s.Press("down", "ctrl+y"), meeting.Reopen, "Cy Marsh")
+			s.Want("a line of the ballot, or a name?")
+			s.Press("down").WantNot("End a name with")
+			wantBallot(s.Press("ctrl+y"), meeting.Reopen, "Cy Marsh")
 		})
 	}
 }

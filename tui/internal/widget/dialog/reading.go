@@ -28,6 +28,8 @@ type Reading struct {
 	Yes      lang.Text
 	// MustChoose is true if no key takes the first of Choices until the secretary has selected it.
 	MustChoose bool
+	// Prompt, if not empty, asks for that selection. It replaces the hints that take every choice for a name.
+	Prompt string
 
 	// IsAttempt is true if the line is meant as an answer, even if the box cannot take it as it is.
 	IsAttempt bool

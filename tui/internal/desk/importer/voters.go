@@ -144,5 +144,5 @@ func (v *preview) groupPicker(f widget.Frame, heading roster.Left, group []*rost
 		option(text.VoterYes, v.withVotesSettled(group)), option(text.VoterNo, v.withVotesSwitched(group)),
 	}
 	title := f.T(text.VotersQuestion, strings.TrimSuffix(heading.Text, ":")+":")
-	return dialog.NewPick(title, options, nil).WithReport(names).Unselected()
+	return dialog.NewPick(title, options, nil).WithReport(names).Unselected().Private()
 }

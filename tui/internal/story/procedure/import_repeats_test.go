@@ -116,3 +116,10 @@ func TestScoreSheet_MirrorHidesQuestion(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4", "f4", "enter").WantNot("Báo Mây", "93") })
 	s.Press("f9").Want("Dòng 2, “Báo Mây”, là")
 }
+
+func TestListPreview_MirrorHidesQuestionAboutGuests(t *testing.T) {
+	s := story.OpenMirrored(t, story.Created(3))
+	previewListFile(s, "Đơn vị|Ghi chú", "Báo Mây|", "Đài Mây|Đại biểu khách mời")
+	s.WantNoEvents(func() { s.Press("f4").WantNot("Đài Mây") })
+	s.Press("f9").Want("Nhóm này", "Đài Mây")
+}

@@ -5,8 +5,8 @@ import "thuky/meeting/lang"
 // Texts of the form that asks about a vote which a heading names, but which could not be planned.
 var (
 	DoubtfulVoteHint = lang.Text{
-		"Mỗi chức vụ hoặc danh hiệu một dòng. Cấp tặng ghi sau: Cờ thi đua của Chính phủ.",
-		"Put each office or award on its own line, with its giver last: Flag of the Government.",
+		"Tên mục: “%s”. Mỗi chức vụ hoặc danh hiệu một dòng. Cấp tặng ghi sau: Cờ thi đua của Chính phủ.",
+		"The item is “%s”. Put each office or award on its own line, with its giver last: Flag of the Government.",
 	}
 	DoubtfulVoteUnanswered = lang.Text{
 		"Hãy gõ tên nội dung còn thiếu. Nếu không có, hãy bỏ dòng có dấu ? trong chương trình.",

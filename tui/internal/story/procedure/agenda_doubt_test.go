@@ -114,6 +114,15 @@ func TestDoubtfulVote_EachItemIsAskedAndSkippedAlone(t *testing.T) {
 	s.Press("f4").Want("Elections under “Bình xét đề nghị UBND")
 }
 
+func TestDoubtfulVote_ShowsEndOfLongHeading(t *testing.T) {
+	t.Parallel()
+	const heading = "Bình xét đề nghị UBND tỉnh tặng 01 Cờ thi đua và Chủ tịch UBND tỉnh tặng 03 Bằng khen"
+	s := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. "+heading).Open()
+	skipUntil(s, "List the elections")
+	s.Resize(80, 24)
+	s.Press("f4").WantWrapped("The item is “" + heading + "”")
+}
+
 func TestDoubtfulVote_NeedsAnswerAndAcceptsOffice(t *testing.T) {
 	t.Parallel()
 	const office = "Chủ tịch Hội đồng xét tặng danh hiệu"

@@ -148,7 +148,7 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 		},
 		{
 			"heads", story.Begun(12, 12), story.Show(ui.DecisionsScreen),
-			"ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right enter {05/QĐ} enter {1/12/2020} enter {Bộ trưởng} f4",
+			"ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter left enter {05/QĐ} enter {1/12/2020} enter {Bộ trưởng} f4",
 			printed("05/QĐ", "Lê Văn Na làm Trưởng Cụm"),
 		},
 	}

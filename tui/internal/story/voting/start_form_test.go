@@ -83,7 +83,7 @@ func TestElectionForm_ReadsMajority(t *testing.T) {
 
 func TestHeadsForm_RecordsAgreement(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
-	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right right f4") })
+	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right f4") })
 	s.Press("enter")
 	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())},
 		"thống nhất ông Lê Văn Na làm Trưởng Cụm")
@@ -112,7 +112,7 @@ func TestVoteForms_TakeTelexWhenMirroredAndInWriteUp(t *testing.T) {
 		perform(s, "f5 {Mua tu} backspace {ủ} f5 {tho} backspace {ông qua} enter enter")
 		s.Assert(s.M().Rounds[1].Carried(), "%s: the motion is not carried", name)
 
-		perform(s, "esc 6 ctrl+o {ông Le} backspace {ê Văn Na} enter {bà Vũ Thị Bo} enter right f4")
+		perform(s, "esc 6 ctrl+o {ông Le} backspace {ê Văn Na} enter {bà Vũ Thị Bo} enter left f4")
 		if s.App.Controls().Dialog() != nil { // the room is about to see the names
 			s.Press("enter")
 		}

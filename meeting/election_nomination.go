@@ -68,7 +68,8 @@ func (m *Meeting) Candidates(t *Election) []Candidate {
 	return out
 }
 
-// Nominated adds a nominee to an election or award.
+// Nominated adds a nominee to an election or award. Like the other events, it
+// stores the ID of the [Election] under the key "title".
 type Nominated struct {
 	Election ID `json:"title"`
 	NewNominee
@@ -491,9 +492,9 @@ func (m *Meeting) RegisteredFor(t *Election) []*Registration {
 	})
 }
 
-// Nominate turns the registration r for an award into a nomination with the
-// given ID. The nomination has no nominator, because registrants put themselves
-// forward.
+// Nominate returns a nomination with the given ID for the registration r for an
+// award. It records nothing. The nomination has no nominator, because registrants
+// put themselves forward.
 func (m *Meeting) Nominate(r *Registration, id ID) NewNominee {
 	if r.Name == "" {
 		return NewNominee{ID: id, Unit: r.Unit}

@@ -305,19 +305,18 @@ func (m *Meeting) Doubts() []Doubt {
 }
 
 // Decide validates the payload b and returns the event that would record it
-// next, with its sequence number and hashes set. It does not change m. The two
-// times are when the event is recorded and when it happened. The seat argument
-// names the device on which it is entered.
+// next, with its sequence number and hashes set. It does not change m. The event
+// happened at occurred, and is recorded at now on the named device.
 //
 // Recording times never go backwards. If the clock was set back, Decide uses
 // the recording time of the last event until the clock catches up. In a meeting
-// that is written up, it ignores the second time; see [EnteredAfterMeeting].
+// that is written up, it ignores occurred; see [EnteredAfterMeeting].
 //
 // Decide rejects an event that could not be read back. It returns ErrEventForm
 // if the event exceeds MaxEventSize or the device's name is not a single word,
 // and ErrBody for text that is not UTF-8.
-func (m *Meeting) Decide(b Body, now, occurred time.Time, seat string) (Event, error) {
-	s, err := m.Validate(b, now, occurred, seat)
+func (m *Meeting) Decide(b Body, now, occurred time.Time, device string) (Event, error) {
+	s, err := m.Validate(b, now, occurred, device)
 	return s.Event, err
 }
 
@@ -325,7 +324,7 @@ func (m *Meeting) Decide(b Body, now, occurred time.Time, seat string) (Event, e
 // [Meeting.Decide] does. The result also holds the payload as it will be
 // decoded when the event is read back. After saving the event, pass the result
 // to [Meeting.ApplyValidated] to apply it without validating it again.
-func (m *Meeting) Validate(b Body, now, occurred time.Time, seat string) (Step, error) {
+func (m *Meeting) Validate(b Body, now, occurred time.Time, device string) (Step, error) {
 	if last := m.history.last.At; now.Before(last) {
 		if occurred.Equal(now) {
 			occurred = latestTime(now, m.EarliestNextTime())
@@ -343,7 +342,7 @@ func (m *Meeting) Validate(b Body, now, occurred time.Time, seat string) (Step, 
 	if err != nil {
 		return Step{}, err
 	}
-	e := Event{At: now, Occurred: occurred, Seat: seat, Kind: storedKind(b, raw), Body: raw}.Seal(m.history.last)
+	e := Event{At: now, Occurred: occurred, Seat: device, Kind: storedKind(b, raw), Body: raw}.Seal(m.history.last)
 	if err := e.checkWritable(); err != nil {
 		return Step{}, err
 	}
@@ -353,11 +352,11 @@ func (m *Meeting) Validate(b Body, now, occurred time.Time, seat string) (Step, 
 // ValidateAll validates several event payloads in order, each against the state
 // that the earlier ones produce. It returns the events that would record them,
 // and does not change m.
-func (m *Meeting) ValidateAll(bodies []Body, at time.Time, seat string) ([]Step, error) {
+func (m *Meeting) ValidateAll(bodies []Body, at time.Time, device string) ([]Step, error) {
 	scratch := m.AsOf(m.history.last.Seq)
 	steps := make([]Step, 0, len(bodies))
 	for _, b := range bodies {
-		s, err := scratch.Validate(b, at, at, seat)
+		s, err := scratch.Validate(b, at, at, device)
 		if err != nil {
 			return nil, err
 		}
@@ -442,20 +441,20 @@ func (m *Meeting) checkRunning(at time.Time) error {
 }
 
 // Begin validates the payloads in order and returns them as the first events of
-// a new meeting record. The seat argument names the device on which they are
-// entered. Begin returns the error of the first payload that is rejected.
-func Begin(bodies []Body, at time.Time, seat string) ([]Event, error) {
-	return Continue(nil, bodies, at, seat)
+// a new meeting record, entered on the named device. It returns the error of the
+// first payload that is rejected.
+func Begin(bodies []Body, at time.Time, device string) ([]Event, error) {
+	return Continue(nil, bodies, at, device)
 }
 
 // Continue validates the payloads in order and returns the events to append to
 // an existing meeting record. The result contains only the new events.
-func Continue(record []Event, bodies []Body, at time.Time, seat string) ([]Event, error) {
+func Continue(record []Event, bodies []Body, at time.Time, device string) ([]Event, error) {
 	m, err := Fold(record)
 	if err != nil {
 		return nil, err
 	}
-	steps, err := m.ValidateAll(bodies, at, seat)
+	steps, err := m.ValidateAll(bodies, at, device)
 	if err != nil {
 		return nil, err
 	}

@@ -47,7 +47,7 @@ func Formats() []string {
 // Errors for a malformed Document. They are returned wrapped, with the number
 // of the offending block, counted from 1.
 var (
-	// ErrBlock means that a block is nil, is not a type from package paper, or
+	// ErrBlock means that a block is nil, is not a type from package document, or
 	// is not allowed in its position. It also reports an invalid logo, and a
 	// page header and footer that fill the page.
 	ErrBlock = layout.ErrBlock

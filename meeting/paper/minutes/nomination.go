@@ -30,7 +30,9 @@ func (w *writer) itemForNominations(t *meeting.Election) meeting.ID {
 
 // minutesEntriesForNominations returns the entries for the registrations and
 // nominees that belong under an agenda item. If the agenda has no item for
-// nominations, they appear before the first round of each vote instead.
+// nominations, they usually move into the passage of the first round once that
+// opens; see [writer.WriteCandidatesBeforeVote].
+// Either way, [writer.writeNominees] writes the list.
 func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry) {
 	var last time.Time
 	for _, t := range w.M.Elections {
@@ -181,8 +183,8 @@ func (w *writer) writeNominees(t *meeting.Election, vote *meeting.Round) {
 	}
 }
 
-// nominationClause returns a clause stating who nominated and seconded the nominee n, or "" if it has
-// nothing to say.
+// nominationClause returns a clause with the position, nominator and seconder of the nominee n, or "" if
+// it has nothing to say.
 func (w *writer) nominationClause(t *meeting.Election, n *meeting.Nominee) string {
 	var parts []string
 	if w.printsPosition(n) {
@@ -248,18 +250,15 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Election, method meeting.
 }
 
 // nomineeListLine formats one line of a list of nominees. The line has the
-// nominee's name, who nominated them and, if they are no longer a candidate,
-// the reason.
-//
-// The parameter "nominator" is a finished phrase from nominationClause, or
-// empty.
-func (w *writer) nomineeListLine(t *meeting.Election, n *meeting.Nominee, nominator string) string {
+// nominee's name, then clause and, if they are no longer a candidate, the
+// reason. clause comes from [writer.nominationClause], or is empty.
+func (w *writer) nomineeListLine(t *meeting.Election, n *meeting.Nominee, clause string) string {
 	s, status := w.NameWithTitle(w.M.NomineeName(n)), w.nomineeStatus(n)
-	if !w.IsVietnamese() && nominator != "" && status != "" {
-		nominator, status = nominator+"; "+status, ""
+	if !w.IsVietnamese() && clause != "" && status != "" {
+		clause, status = clause+"; "+status, ""
 	}
-	if nominator != "" {
-		s += " (" + nominator + ")"
+	if clause != "" {
+		s += " (" + clause + ")"
 	}
 	switch {
 	case status == "":

@@ -3,5 +3,5 @@
 //
 // [thuky/tui/internal/console] says which packages it may import.
 //
-// Its tests are in tui/internal/story/console/station_test.go.
+// Its tests are in tui/internal/story/console/device_test.go.
 package device

@@ -1,7 +1,7 @@
-// Package nominations implements the [Screen] for candidates, and the forms
+// Package nominations implements the Candidates [Screen], and the forms
 // that define an election or award and its voting rule ([ElectionQuestions]).
 //
-// In this package, a title is an election or award ([thuky/meeting.Election]). A
+// A [thuky/meeting.Election] is an election or an award, also called a title or t. A
 // nominee is anyone who was nominated, and a candidate is a nominee who is
 // still eligible. A named rule is a ready-made or saved voting rule.
 //

@@ -310,9 +310,9 @@ func (s Secrets) redactNominations(t *Election) {
 			n.Unit, n.Name, n.Group, unnamed[n.ID] = "", withheldText, NomineeGroup{}, true
 		}
 	})
-	t.ClosedIn, t.Course = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.Course)
-	for i, change := range t.Course {
-		t.Course[i] = s.redactNomineeListChange(t, change, unnamed)
+	t.ClosedIn, t.ListChanges = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.ListChanges)
+	for i, change := range t.ListChanges {
+		t.ListChanges[i] = s.redactNomineeListChange(t, change, unnamed)
 	}
 }
 

@@ -50,10 +50,10 @@ func (n NewElection) eventVersion() int {
 // Election is an election or award, with its nominees.
 type Election struct {
 	NewElection
-	Nominees []*Nominee
-	Closed   bool         // nominations are closed
-	ClosedIn ID           // the item under which nominations are minuted; set when they first close
-	Course   []ListChange // the history of the list of nominees
+	Nominees    []*Nominee
+	Closed      bool         // nominations are closed
+	ClosedIn    ID           // the item under which nominations are minuted; set when they first close
+	ListChanges []ListChange // the history of the list of nominees
 
 	Postponement *Postponement // nil unless it was postponed; see [Meeting.IsPostponed]
 
@@ -74,7 +74,7 @@ type ListChange struct {
 }
 
 func (m *Meeting) logNomineeListChange(t *Election, b Body, e Event) {
-	t.Course = append(t.Course, ListChange{b, e.Occurred, m.currentItemID()})
+	t.ListChanges = append(t.ListChanges, ListChange{b, e.Occurred, m.currentItemID()})
 }
 
 // OnPaper returns the name to print in documents: Official if it is set, and
@@ -215,7 +215,7 @@ func (n NewElection) equal(other NewElection) bool {
 func (b ElectionChanged) apply(m *Meeting, _ Event) {
 	t := m.Election(b.ID)
 	if t.From != b.From {
-		t.Nominees, t.Course, t.Closed = nil, nil, false
+		t.Nominees, t.ListChanges, t.Closed = nil, nil, false
 	}
 	t.NewElection = b.NewElection
 	m.refreshNomineesFromWinners()

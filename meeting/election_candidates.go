@@ -193,7 +193,7 @@ func (m *Meeting) restoreDroppedNominees() {
 				continue
 			}
 			n.Standing, n.Reason, n.TookOtherPost = Eligible, "", false
-			t.Course = filter(t.Course, func(change ListChange) bool {
+			t.ListChanges = filter(t.ListChanges, func(change ListChange) bool {
 				dropped, ok := change.Body.(WinnersDropped)
 				return !ok || dropped.Nominees[0].Nominee != n.ID
 			})

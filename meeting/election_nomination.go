@@ -120,7 +120,7 @@ func (b NomineeRemoved) check(m *Meeting, _ time.Time) error {
 func (b NomineeRemoved) apply(m *Meeting, _ Event) {
 	t := m.Election(b.Election)
 	t.Nominees = removeByID(t.Nominees, b.Nominee)
-	t.Course = slices.DeleteFunc(t.Course, func(change ListChange) bool {
+	t.ListChanges = slices.DeleteFunc(t.ListChanges, func(change ListChange) bool {
 		switch body := change.Body.(type) {
 		case Nominated:
 			return body.ID == b.Nominee
@@ -293,11 +293,11 @@ func (b NomineeChanged) apply(m *Meeting, _ Event) {
 	t := m.Election(b.Election)
 	n := findByID(t.Nominees, b.ID)
 	n.NewNominee, n.Reason = b.NewNominee, b.Reason
-	for i, c := range slices.Backward(t.Course) {
+	for i, c := range slices.Backward(t.ListChanges) {
 		// Correct the reason in the nominee's latest ruling too.
 		if last, ok := c.Body.(NomineeRuled); ok && last.Nominee == b.ID {
 			last.Reason = b.Reason
-			t.Course[i].Body = last
+			t.ListChanges[i].Body = last
 			break
 		}
 	}
@@ -487,15 +487,15 @@ func (m *Meeting) TopByScore(t *Election, n int) (top []*Unit, tied bool) {
 func (m *Meeting) RegisteredFor(t *Election) []*Registration {
 	taken := m.nomineeNameSet(t)
 	return filter(m.Registrations(t.ID), func(r *Registration) bool {
-		u := m.Unit(m.Nominate(r, "").Unit)
+		u := m.Unit(m.NomineeFromRegistration(r, "").Unit)
 		return !r.Struck && !taken[name.Recorded(m.RegisteredName(r))] && (u == nil || u.Resigned == nil)
 	})
 }
 
-// Nominate returns a nomination with the given ID for the registration r for an
+// NomineeFromRegistration returns a nomination with the given ID for the registration r for an
 // award. It records nothing. The nomination has no nominator, because registrants
 // put themselves forward.
-func (m *Meeting) Nominate(r *Registration, id ID) NewNominee {
+func (m *Meeting) NomineeFromRegistration(r *Registration, id ID) NewNominee {
 	if r.Name == "" {
 		return NewNominee{ID: id, Unit: r.Unit}
 	}

@@ -189,7 +189,7 @@ func TestNominatedAll_FromScoresAndRegister(t *testing.T) {
 	var all NominatedAll
 	got := ""
 	for i, q := range r.m.RegisteredFor(r.m.Election("flag")) {
-		n := r.m.Nominate(q, ID(fmt.Sprint("m", i)))
+		n := r.m.NomineeFromRegistration(q, ID(fmt.Sprint("m", i)))
 		got += fmt.Sprintf("%s %s|%s; ", q.ID, n.Unit, n.Name)
 		all.Nominees = append(all.Nominees, n)
 	}

@@ -681,7 +681,7 @@ var randomPreparationBodies = map[string]func(d generator) Body{
 		}
 		if d.coinFlip() {
 			for _, q := range d.r.m.RegisteredFor(t) {
-				b.Nominees = append(b.Nominees, d.r.m.Nominate(q, d.r.newID()))
+				b.Nominees = append(b.Nominees, d.r.m.NomineeFromRegistration(q, d.r.newID()))
 			}
 		}
 		return b

@@ -195,9 +195,9 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 // If they were reopened and nobody was added, it drops the reopening from the
 // list's history.
 func (t *Election) closeAfterLastRound() {
-	if n := len(t.Course) - 1; !t.Closed && n >= 0 {
-		if _, isReopening := t.Course[n].Body.(NominationsReopened); isReopening {
-			t.Course = t.Course[:n]
+	if n := len(t.ListChanges) - 1; !t.Closed && n >= 0 {
+		if _, isReopening := t.ListChanges[n].Body.(NominationsReopened); isReopening {
+			t.ListChanges = t.ListChanges[:n]
 		}
 	}
 	t.Closed = true

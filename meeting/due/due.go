@@ -394,7 +394,7 @@ func stepsToNominate(m *meeting.Meeting, b meeting.PlanRow) (steps stepList) {
 
 // wasReopened reports whether the nominations for t have ever been reopened.
 func wasReopened(t *meeting.Election) bool {
-	return slices.ContainsFunc(t.Course, func(change meeting.ListChange) bool {
+	return slices.ContainsFunc(t.ListChanges, func(change meeting.ListChange) bool {
 		_, reopened := change.Body.(meeting.NominationsReopened)
 		return reopened
 	})

@@ -72,8 +72,8 @@ func (w *writer) chairsInOrder(turns []meeting.Handover) []string {
 func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Entry) {
 	var nominated []time.Time
 	for _, t := range w.M.Elections {
-		if i := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
-			nominated = append(nominated, t.Course[i].At)
+		if i := slices.IndexFunc(t.ListChanges, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
+			nominated = append(nominated, t.ListChanges[i].At)
 		}
 	}
 	for i, h := range w.M.Handovers {

@@ -12,11 +12,11 @@ import (
 // nominationTime returns when an agenda item took up the nominations for t. It returns
 // the zero time if they belong at the start of the item.
 func (w *writer) nominationTime(t *meeting.Election, item meeting.ID) time.Time {
-	first := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item })
+	first := slices.IndexFunc(t.ListChanges, func(c meeting.ListChange) bool { return c.Item == item })
 	if first < 0 {
 		return time.Time{}
 	}
-	return t.Course[first].At
+	return t.ListChanges[first].At
 }
 
 // electionTime returns the time by which the election or award r is sorted: when it opened,

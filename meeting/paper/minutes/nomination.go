@@ -68,7 +68,7 @@ func nominationsEntryKey(t *meeting.Election) meeting.EntryKey {
 	return meeting.EntryKey(entrykey.Nominations + "/" + t.ID)
 }
 
-// listChangeKey returns the key of the passage that reports t.Course[index] on its own.
+// listChangeKey returns the key of the passage that reports t.ListChanges[index] on its own.
 func listChangeKey(t *meeting.Election, index int) meeting.EntryKey {
 	return entryKeyWithIndex(nominationsEntryKey(t), index)
 }
@@ -83,7 +83,7 @@ func (w *writer) nomineesStandApart(t *meeting.Election) bool {
 
 	key, vote := nominationsEntryKey(t), cmp.Or(w.votes.FirstRound(t), &meeting.Round{})
 	order := w.M.EntryOrderInSection(w.M.SectionOf(key))
-	isMadeHere := slices.ContainsFunc(t.Course, func(c meeting.ListChange) bool {
+	isMadeHere := slices.ContainsFunc(t.ListChanges, func(c meeting.ListChange) bool {
 		_, isNomination := c.Body.(meeting.Nominated)
 		return isNomination && meeting.ItemSection(c.Item) == w.M.SectionOf(key)
 	})
@@ -127,7 +127,7 @@ func (w *writer) hasBusinessAfterNominations(t *meeting.Election) bool {
 // its first vote is printed under another. They stay with the vote if either item is confidential.
 func (w *writer) isResultAwayFromNominations(t *meeting.Election) bool {
 	vote := w.votes.FirstRound(t)
-	hasNominations := vote != nil && len(t.Course) > 0 && !vote.RatesEveryCandidate() // nobody stands for a grade
+	hasNominations := vote != nil && len(t.ListChanges) > 0 && !vote.RatesEveryCandidate() // nobody stands for a grade
 	if !hasNominations || !w.M.StoresPlan() {
 		return false
 	}
@@ -138,7 +138,7 @@ func (w *writer) isResultAwayFromNominations(t *meeting.Election) bool {
 	}
 
 	hasOwnRow := w.itemForNominations(t) != ""
-	wereMadeAtVote := t.Course[0].Item == printed
+	wereMadeAtVote := t.ListChanges[0].Item == printed
 	return own != "" && own != printed && !hasOwnRow && !wereMadeAtVote
 }
 
@@ -152,7 +152,7 @@ func (w *writer) writeNominees(t *meeting.Election, vote *meeting.Round) {
 		return
 	}
 
-	changes := t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)]
+	changes := t.ListChanges[:w.countChangesBeforeNomineeListIsPrinted(t)]
 	list, closed := replayNominations(t, changes)
 	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
 	for i, c := range changes {
@@ -316,7 +316,7 @@ func ownWordsForLeaving(reason string) string {
 // omitted, because the figures of vote list them, unless there are no figures or
 // the nominees have proposers.
 func (w *writer) writeNomineesConcisely(t *meeting.Election, subject string, vote *meeting.Round) {
-	changes := t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)]
+	changes := t.ListChanges[:w.countChangesBeforeNomineeListIsPrinted(t)]
 	list, closed := replayNominations(t, changes)
 	listed := map[meeting.ID]*meeting.Nominee{}
 	for _, n := range list {

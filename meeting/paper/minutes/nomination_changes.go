@@ -27,7 +27,7 @@ func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Election) int
 	listedIn, vote := w.M.Item(w.itemForNominations(t)), w.votes.FirstRound(t)
 	wasClosed := false // a candidate may withdraw from a closed list
 	index := -1
-	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
+	later := slices.IndexFunc(t.ListChanges, func(c meeting.ListChange) bool {
 		index++
 		if _, nominates := c.Body.(meeting.Nominated); nominates && w.M.SectionOf(listChangeKey(t, index)) != "" {
 			return true // see MoveNominationBelowText
@@ -46,13 +46,13 @@ func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Election) int
 		return (changesClosedList && !w.concise) || inLaterItem
 	})
 	if later < 0 {
-		return len(t.Course)
+		return len(t.ListChanges)
 	}
 	return later
 }
 
 // isNomineeChangeReportedSeparately reports whether the minutes give the change
-// t.Course[index], such as a withdrawal, its own sentence under the agenda item
+// t.ListChanges[index], such as a withdrawal, its own sentence under the agenda item
 // in which it happened. Otherwise the list of nominees reflects it. If that
 // list is printed at the vote, a ruling on a nominee during an earlier item
 // also gets its own sentence, unless the minutes are concise.
@@ -60,10 +60,10 @@ func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Election, index in
 	return index >= w.countChangesBeforeNomineeListIsPrinted(t) || w.isRulingBeforeVoteItem(t, index)
 }
 
-// isRulingBeforeVoteItem reports whether t.Course[index] is a ruling that gets its own sentence because
+// isRulingBeforeVoteItem reports whether t.ListChanges[index] is a ruling that gets its own sentence because
 // the list of nominees is printed at the vote, under another item.
 func (w *writer) isRulingBeforeVoteItem(t *meeting.Election, index int) bool {
-	c, vote := t.Course[index], w.votes.FirstRound(t)
+	c, vote := t.ListChanges[index], w.votes.FirstRound(t)
 	_, ruled := c.Body.(meeting.NomineeRuled)
 	outsideVoteItem := c.Item != "" && (vote == nil || vote.Item != c.Item)
 	return ruled && !w.concise && w.itemForNominations(t) == "" && outsideVoteItem
@@ -127,7 +127,7 @@ func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Ent
 		}
 
 		inList := sync.OnceValue(func() int { return w.countChangesBeforeNomineeListIsPrinted(t) })
-		for i, c := range t.Course {
+		for i, c := range t.ListChanges {
 			if c.Item == item && w.reportsListChange(c) && (i >= inList() || w.isRulingBeforeVoteItem(t, i)) {
 				entries = append(entries,
 					w.newMinutesEntry(listChangeKey(t, i), entrySource{at: c.At},
@@ -150,17 +150,17 @@ func (w *writer) reportsListChange(c meeting.ListChange) bool {
 	return !w.concise
 }
 
-// writeNominationChange writes a sentence about t.Course[index], which is a
+// writeNominationChange writes a sentence about t.ListChanges[index], which is a
 // nomination, a ruling on a nominee, or the closing or reopening of
 // nominations.
 func (w *writer) writeNominationChange(t *meeting.Election, index int) {
-	list, _ := replayNominations(t, t.Course[:index+1])
+	list, _ := replayNominations(t, t.ListChanges[:index+1])
 	text := ""
-	switch b := t.Course[index].Body.(type) {
+	switch b := t.ListChanges[index].Body.(type) {
 	case meeting.Nominated:
 		n := list[len(list)-1]
 		format := lang.Text{"giới thiệu thêm %s", "%s was also nominated"}
-		if _, reopened := t.Course[max(0, index-1)].Body.(meeting.NominationsReopened); reopened && w.concise {
+		if _, reopened := t.ListChanges[max(0, index-1)].Body.(meeting.NominationsReopened); reopened && w.concise {
 			format = lang.Text{
 				"Hội nghị mở lại danh sách, giới thiệu thêm %s", "nominations were reopened, and %s was nominated",
 			}
@@ -176,7 +176,7 @@ func (w *writer) writeNominationChange(t *meeting.Election, index int) {
 			text = w.Localise(lang.Text{"%s ở lại danh sách", "%s was restored to the list"}, text)
 		}
 	case meeting.NominationsClosed:
-		if declared := w.M.DeclaredOn(t); len(declared) > 0 && declared[0].Opened.Before(t.Course[index].At) {
+		if declared := w.M.DeclaredOn(t); len(declared) > 0 && declared[0].Opened.Before(t.ListChanges[index].At) {
 			// The new election lists its own candidates. This list would
 			// include those already elected.
 			return
@@ -186,13 +186,13 @@ func (w *writer) writeNominationChange(t *meeting.Election, index int) {
 		text = w.Localise(terms.ForChoice(t, lang.Text{"mở lại danh sách", "Nominations were reopened"}))
 	}
 
-	item, text := t.Course[index].Item, prose.AsSentence(prose.UpperFirst(text))
+	item, text := t.ListChanges[index].Item, prose.AsSentence(prose.UpperFirst(text))
 	sharesItem := slices.ContainsFunc(w.M.Elections, func(other *meeting.Election) bool {
-		return other != t && slices.ContainsFunc(other.Course, func(c meeting.ListChange) bool {
+		return other != t && slices.ContainsFunc(other.ListChanges, func(c meeting.ListChange) bool {
 			return c.Item == item
 		})
 	})
-	if w.concise && !sharesItem && t.Course[0].Item == item { // the list above names the election
+	if w.concise && !sharesItem && t.ListChanges[0].Item == item { // the list above names the election
 		w.WriteParagraph(text)
 	} else {
 		w.WriteLabelled(t.OnPaper(), text)

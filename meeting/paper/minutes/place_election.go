@@ -12,12 +12,12 @@ import (
 // earlier nominations, which would otherwise seem to concern b too.
 func MoveNominationBelowText(m *meeting.Meeting, b meeting.Nominated) (_ meeting.MinutesEdited, split bool) {
 	t := cmp.Or(m.Election(b.Election), &meeting.Election{})
-	index := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
+	index := slices.IndexFunc(t.ListChanges, func(c meeting.ListChange) bool {
 		n, _ := c.Body.(meeting.Nominated)
 		return n.ID == b.ID
 	})
 	section := m.SectionOf(nominationsEntryKey(t))
-	if index < 1 || section != meeting.ItemSection(t.Course[index].Item) ||
+	if index < 1 || section != meeting.ItemSection(t.ListChanges[index].Item) ||
 		newMinutesWriter(m, m.MinutesStyle()).isNomineeChangeReportedSeparately(t, index) {
 		return meeting.MinutesEdited{}, false
 	}

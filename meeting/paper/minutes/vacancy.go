@@ -118,7 +118,7 @@ func (w *writer) unfilledOffices() []*meeting.Election {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(w.M.Elections), func(t *meeting.Election) bool {
-		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
+		untouched := len(t.ListChanges) == 0 && len(w.M.Candidates(t)) == 0
 		return t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil
 	})
 }

@@ -186,7 +186,7 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 // because they took another post.
 func (w *Writer) describeNomineesWhoLeft(r *meeting.Round) string {
 	t, droppedAt := w.M.Election(r.Election), map[meeting.ID]time.Time{}
-	for _, c := range t.Course {
+	for _, c := range t.ListChanges {
 		if b, ok := c.Body.(meeting.WinnersDropped); ok {
 			droppedAt[b.Nominees[0].Nominee] = c.At
 		}

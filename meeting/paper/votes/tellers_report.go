@@ -83,7 +83,7 @@ func (w *Writer) roundWithoutBallotSentence(r *meeting.Round) string {
 func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
 	t := w.M.Election(r.Election)
 	previous, voided := w.previousRounds(r)
-	wasEverReopened := slices.ContainsFunc(t.Course, func(c meeting.ListChange) bool {
+	wasEverReopened := slices.ContainsFunc(t.ListChanges, func(c meeting.ListChange) bool {
 		_, reopened := c.Body.(meeting.NominationsReopened)
 		return reopened
 	})

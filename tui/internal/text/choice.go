@@ -68,7 +68,7 @@ var choiceTexts = map[lang.Text]lang.Text{
 	ListOpen:                {"danh sách đang mở", "list open"},
 	ListClosed:              {"✓ danh sách đã chốt", "✓ list closed"},
 	ListPostponed:           {"đã hoãn", "postponed"},
-	Standing:                {"%d phương án", "%d option(s)"},
+	CandidateCount:          {"%d phương án", "%d option(s)"},
 	StandingFor:             {"%d phương án, chọn %d", "%d option(s), choose %d"},
 	BusinessSeats:           {"chọn %d", "choose %d"},
 	PrepareElection:         {"Chọn phương án", "Choice"},
@@ -80,8 +80,8 @@ var choiceTexts = map[lang.Text]lang.Text{
 	// The question and its rule.
 	ElectionEdit.Label:   {"sửa nội dung chọn, thể lệ", "edit the choice and its rule"},
 	ElectionRemove.Label: {"xóa nội dung chọn", "remove the choice"},
-	TitleRemoveLoss:      {"%d phương án cũng bị xóa theo.", "This also removes %d option(s)."},
-	TitleNameLabel:       ChoiceQuestion,
+	ElectionRemoveLoss:   {"%d phương án cũng bị xóa theo.", "This also removes %d option(s)."},
+	ElectionNameLabel:    ChoiceQuestion,
 	QuotaLabel:           ChoiceSeats,
 	NobodyHint:           {"Phải nhiều phiếu hơn dòng này mới được chọn.", "To win, an option needs more votes than this line."},
 
@@ -122,7 +122,7 @@ var choiceTexts = map[lang.Text]lang.Text{
 	// The corrections.
 	WrongSeats:        ChoiceSeats,
 	WrongList:         {"Danh sách phương án", "The list of options"},
-	WrongTitleName:    {"Nội dung cần chọn", "The question"},
+	WrongElectionName: {"Nội dung cần chọn", "The question"},
 	WrongSettlement:   {"Cách xử lý khi bằng nhau", "What followed the vote"},
 	WrongNomination:   {"Cách viết phương án", "The wording of the option"},
 	WrongNotNominated: {"Không hề có phương án này", "It was never an option"},

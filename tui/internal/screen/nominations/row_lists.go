@@ -42,7 +42,7 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 			}
 			return dialog.Option{Label: label}
 		},
-		Actions: func(i int) []ui.Action { return nominationActions(c, rows[i]) },
+		Actions: func(i int) []ui.Action { return actionsOnNominee(c, rows[i]) },
 		State:   func(i int) string { return string(rows[i].election.ID) + string(rows[i].nominee().Standing) },
 		IsSecret: func(s meeting.Secrets, i int) bool {
 			return s.IsConfidential(rows[i].election.ID) || s.IsConfidential(rows[i].nominee().ID)
@@ -54,8 +54,8 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 	return []ui.RowList{list}
 }
 
-// nominationActions returns the actions that concern only the nomination n.
-func nominationActions(c *ui.Context, n nomination) []ui.Action {
+// actionsOnNominee returns the actions that concern only the nomination n.
+func actionsOnNominee(c *ui.Context, n nomination) []ui.Action {
 	t, nominee := n.election, n.nominee()
 	eligibility := eligibilityActions(c, t, nominee)
 	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nominee.ID }) {

@@ -148,7 +148,7 @@ func registrationForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
 		Hint: c.T(text.RegisterHint),
 	}
 	questions := []ui.Question[answers]{
-		ui.ChoiceQuestion(text.TitleNameLabel, "", awards, t, func(t *meeting.Election) string { return t.Name },
+		ui.ChoiceQuestion(text.ElectionNameLabel, "", awards, t, func(t *meeting.Election) string { return t.Name },
 			func(a *answers, t *meeting.Election) { a.award = t.ID }),
 		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, Names: dialog.Names{Known: who.Members(c.Meeting)}},
 			func(a *answers) *string { return &a.member }),

@@ -134,11 +134,11 @@ func TestSelectedElection_IsSharedByScreens(t *testing.T) {
 		if screen == "4" { // the checklist asks which row
 			s.Press("enter")
 		}
-		s.Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
+		s.Want(text.ElectionRemoveAsk.In(lang.English, "Vice-Chair"))
 		s.Press("esc", screen)
 	}
 	s.Press("down").Show(ui.NominationsScreen).Choose(text.ElectionRemove).
-		Want(text.TitleRemoveAsk.In(lang.English, "Secretary"))
+		Want(text.ElectionRemoveAsk.In(lang.English, "Secretary"))
 }
 
 func TestAgendaRows_AskBeforePublishingElection(t *testing.T) {

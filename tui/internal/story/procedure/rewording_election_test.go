@@ -70,7 +70,7 @@ func TestRenamedAwardOrRepresentative_GivesDocumentsOfTwin(t *testing.T) {
 	}{
 		"award/replace all": {wrong, representative, func(b board) { b.replaceAll(wrong, award) }},
 		"award/correct this": {wrong, representative, func(b board) {
-			b.Show(ui.NominationsScreen).Choose(text.CorrectThis).ChooseRow(text.WrongTitleName[lang.English])
+			b.Show(ui.NominationsScreen).Choose(text.CorrectThis).ChooseRow(text.WrongElectionName[lang.English])
 			b.Press("ctrl+a", award, "f4")
 		}},
 		"representative/replace all": {award, wrong, func(b board) { b.replaceAll(wrong, representative) }},

@@ -37,7 +37,7 @@ func withoutQuota(t *testing.T, l lang.Lang) *storytest.Sitting {
 	}
 
 	s := needEverybody(storytest.PasteAgenda(t, l, "annual", "1. Honours", "2. Other business")).Begin(1).Open()
-	s.Press(ui.ElectionKey).Answer(text.TitleNameLabel, "Long Service Medal").Answer(text.QuotaLabel, "")
+	s.Press(ui.ElectionKey).Answer(text.ElectionNameLabel, "Long Service Medal").Answer(text.QuotaLabel, "")
 	s.Press("f4").Assert(len(s.M().Elections) == 0, "an election was saved without seats")
 	s.Answer(text.OfficeLabel, text.Offices[meeting.Award][lang.English]).Press("f4")
 	s.Assert(len(s.M().Elections) == 1, "the award was refused")

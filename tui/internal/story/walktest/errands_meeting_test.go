@@ -174,7 +174,7 @@ func correctionErrands(t *testing.T) []scenario {
 	return []scenario{
 		errand("correct.seatsForm", declared, correctVote, choosing(text.WrongSeats)),
 		errand("correct.addPaperForm", declared, correctVote, choosing(text.WrongPaper)),
-		errand("correct.electionNameForm", declared, correctVote, choosing(text.WrongTitleName)),
+		errand("correct.electionNameForm", declared, correctVote, choosing(text.WrongElectionName)),
 		errand("nominations.RuleForm", declared, correctVote, choosing(text.WrongRule)),
 		errand("correct.otherNomineePicker", declared, correctVote, choosing(lang.Same(story.MemberNames[0])),
 			choosing(text.WrongNominee)),

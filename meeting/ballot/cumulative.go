@@ -15,7 +15,7 @@ import (
 // [tally.Cumulative].
 type cumulative struct{ forAgainst }
 
-var _ = register(Definition{
+var _ = Register(Definition{
 	Name:    lang.Text{"ghi số phiếu bầu (bầu dồn phiếu)", "divide their votes (cumulative voting)"},
 	Note:    lang.Text{"bầu dồn phiếu", "cumulative voting"},
 	Paper:   tally.Cumulative,

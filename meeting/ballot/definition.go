@@ -51,7 +51,7 @@ type Definition struct {
 	HasStages    bool // the count has [Result.Stages], and a line's votes are those of the first
 
 	// Matches reports whether the rule r asks for this type. Set changes r so that
-	// the result of Matches equals its argument "on". [register] provides both
+	// the result of Matches equals its argument "on". [Register] provides both
 	// functions for a type with a Paper.
 	Matches func(r tally.Rule) bool
 	Set     func(r *tally.Rule, on bool)
@@ -119,9 +119,9 @@ func (d *Definition) ShowsQuestionInRuleForm(q Question) bool { return !slices.C
 // applies if no other does.
 var definitions = []*Definition{&boxesDefinition}
 
-// register adds a type of ballot paper and returns its definition. Call it only
+// Register adds a type of ballot paper and returns its definition. Call it only
 // while a package is being initialised.
-func register(d Definition) *Definition {
+func Register(d Definition) *Definition {
 	if d.Paper != "" {
 		d.Matches = func(r tally.Rule) bool { return r.Paper == d.Paper }
 		d.Set = func(r *tally.Rule, on bool) {

@@ -17,7 +17,7 @@
 //
 // # Adding a type
 //
-// Write one file that implements [Type] and calls [register]. strike.go is a
+// Write one file that implements [Type] and calls [Register]. strike.go is a
 // short example, and graded.go a full one. Beyond the methods, a type can supply:
 //
 //   - in its [Definition]: ready-made rules, questions for the form that edits a

@@ -21,7 +21,7 @@ type gradedPaper struct {
 	options graded.Options
 }
 
-var _ = register(Definition{
+var _ = Register(Definition{
 	Name:     lang.Text{"chọn một mức cho mỗi tên", "give each name a level"},
 	Paper:    graded.Paper,
 	New:      func(r tally.Rule) Type { return gradedPaper{r, gradedOptionsOf(r)} },

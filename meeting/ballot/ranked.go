@@ -18,7 +18,7 @@ type ranking struct{ rule tally.Rule }
 
 var _ LotDrawer = ranking{}
 
-var _ = register(Definition{
+var _ = Register(Definition{
 	Name:     lang.Text{"xếp thứ tự ưu tiên", "rank the names"},
 	Paper:    ranked.Paper,
 	New:      func(r tally.Rule) Type { return ranking{r} },

@@ -13,7 +13,7 @@ import (
 // that is not crossed out counts as a vote in favour.
 type strikeOutPaper struct{ forAgainst }
 
-var _ = register(Definition{
+var _ = Register(Definition{
 	Name:   lang.Text{"gạch tên người không chọn", "strike out names"},
 	Note:   lang.Text{"phiếu gạch tên", "names are struck out"},
 	Omits:  []Question{AskBlank, AskBoth},

@@ -169,7 +169,7 @@ func (w *writer) writeNominees(t *meeting.Election, vote *meeting.Round) {
 		"danh hiệu", subject, "số", w.FormatCount(len(list)), "loại", w.terms.NomineeNoun(t))
 	var lines []string
 	for _, n := range list {
-		lines = append(lines, w.nomineeListLine(t, n, w.nominationClause(t, n)))
+		lines = append(lines, w.nomineeListLine(n, w.nominationClause(t, n)))
 	}
 
 	if inline := w.JoinNames(lines); !w.IsVietnamese() && len(inline) <= prose.MaxInlineListBytes {
@@ -243,7 +243,7 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Election, method meeting.
 	var lines []string
 	for _, n := range t.Nominees {
 		if w.nomineeStatus(n) != "" {
-			lines = append(lines, w.nomineeListLine(t, n, ""))
+			lines = append(lines, w.nomineeListLine(n, ""))
 		}
 	}
 	w.WriteList(lines)
@@ -252,7 +252,7 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Election, method meeting.
 // nomineeListLine formats one line of a list of nominees. The line has the
 // nominee's name, then clause and, if they are no longer a candidate, the
 // reason. clause comes from [writer.nominationClause], or is empty.
-func (w *writer) nomineeListLine(t *meeting.Election, n *meeting.Nominee, clause string) string {
+func (w *writer) nomineeListLine(n *meeting.Nominee, clause string) string {
 	s, status := w.NameWithTitle(w.M.NomineeName(n)), w.nomineeStatus(n)
 	if !w.IsVietnamese() && clause != "" && status != "" {
 		clause, status = clause+"; "+status, ""
@@ -334,7 +334,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Election, subject string, vot
 		}
 
 		nominated++
-		line := w.nomineeListLine(t, n, w.nominationClause(t, n))
+		line := w.nomineeListLine(n, w.nominationClause(t, n))
 		if w.nomineeStatus(n) != "" && (w.IsVietnamese() || isCustom) {
 			removals += " " + prose.AsSentence(prose.UpperFirst(line))
 			line = w.M.NomineeName(n)

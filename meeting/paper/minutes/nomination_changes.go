@@ -168,10 +168,10 @@ func (w *writer) writeNominationChange(t *meeting.Election, index int) {
 		if t.IsChoice() {
 			format = lang.Text{"thêm phương án %s", "%s was added to the options"}
 		}
-		text = w.StyleForDecisions().Localise(format, w.nomineeListLine(t, n, w.nominationClause(t, n)))
+		text = w.StyleForDecisions().Localise(format, w.nomineeListLine(n, w.nominationClause(t, n)))
 	case meeting.NomineeRuled:
 		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]
-		text = w.nomineeListLine(t, n, "")
+		text = w.nomineeListLine(n, "")
 		if n.Standing == meeting.Eligible {
 			text = w.Localise(lang.Text{"%s ở lại danh sách", "%s was restored to the list"}, text)
 		}

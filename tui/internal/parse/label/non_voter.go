@@ -22,7 +22,7 @@ func NonVoterMark(cell string) string {
 
 		followsDuty := false // as in "Đón tiếp đại biểu, khách mời"
 		for part := range strings.SplitSeq(postJoiners.Replace(clause), ",") {
-			if phrase := WholeNonVoterMark(part); phrase != "" && !(followsDuty && namesGuests(phrase)) {
+			if phrase := WholeNonVoterMark(part); phrase != "" && (!followsDuty || !namesGuests(phrase)) {
 				return phrase
 			}
 			followsDuty = followsDuty || !roster.IsOffice(strings.TrimSpace(part))

@@ -66,7 +66,7 @@ func doubtsBefore(bodies []meeting.Body) (doubts Doubts) {
 		case meeting.RoundDeclared, meeting.ResultStated, meeting.UnopposedDeclared:
 			doubts = Declaring
 		case meeting.HeadsAnnounced:
-			if b.Heads.Hands != nil {
+			if b.Hands != nil {
 				doubts = Declaring
 			}
 		case meeting.Closed:

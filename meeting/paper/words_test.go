@@ -20,9 +20,10 @@ import (
 )
 
 // suggestiveWords holds texts that invite a guess at their grammar or meaning. None
-// has a comma, which would change the punctuation of a list.
+// has a comma, which would change the punctuation of a list. None starts with a Vietnamese verb
+// of deciding, or is a post of this meeting, because documents avoid repeating those.
 var suggestiveWords = []string{
-	"Thông qua chương trình công tác", "Thông qua nghị quyết đại hội", "Nhất trí mua máy", "Đề nghị làm rõ",
+	"Chương trình công tác", "Nghị quyết đại hội", "Mua máy", "Đề nghị làm rõ",
 	"Giao ban tuần", "Phiên họp thứ ba", "Giao Sở Y lập dự toán", "Báo cáo phải đủ số liệu", "Các phòng",
 	"Phát biểu chỉ đạo", "Tuyên bố lý do", "Ban Chấp hành", "Đại biểu dự đại hội", "Đoàn Chủ tịch lâm thời",
 	"Chiến sĩ thi đua", "Huân chương Lao động", "Công ty Hoa Sen", "Chị Hạnh", "Tự ứng cử", "Sao Khuê",
@@ -30,7 +31,7 @@ var suggestiveWords = []string{
 	"That agendas be circulated", "Report on roofs must reach us", "Send accounts", "To book a hall", "Before Easter",
 	"Next spring", "Teleconference", "Online", "At home", "Finance Committee", "Directors", "President",
 	"Minutes of last year", "Pledge of Allegiance", "Self-nominated", "Our library", "Visitors", "Apologies received",
-	"Thủ tướng Chính phủ", "Hội đồng Thi đua - Khen thưởng Sở Y", "Giám đốc Sở", "Phó Giám đốc", "Phó Trưởng Cụm",
+	"Thủ tướng Chính phủ", "Hội đồng Thi đua - Khen thưởng Sở Y", "Giám đốc Sở", "Phó Giám đốc",
 	"Chủ tịch Hội đồng", "Thư ký", "Vắng có lý do", "Kết luận", "Bảng điểm", "Cờ năm 2019 mới", "Xét tặng",
 	"12/GUQ ngày 20/11/2026 gốc", "Prime Minister", "Guests", "Absent", "Vice-Chair", "Approval of accounts",
 	"Table of scores", "Proposed prize", "Special resolution",
@@ -172,7 +173,7 @@ func firstChangeBeyondWords(t *testing.T, c storedChoices, words []string) (got,
 
 // withoutSeams removes from line the words that a sentence shares with the start of a typed text.
 func withoutSeams(line string) string {
-	return seamPattern.ReplaceAllString(strings.ReplaceAll(line, "thông qua: Thông qua ", "thông qua "), "$1")
+	return seamPattern.ReplaceAllString(line, "$1")
 }
 
 // withoutTitleNoun removes the noun that Vietnamese needs before the few titles that the law defines.

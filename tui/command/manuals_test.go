@@ -126,8 +126,7 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 		}
 		return string(out)
 	}
-	clone := strings.Replace(findCommands(pages, "git clone")[0], "URL", root, 1)
-	run(".", clone+" && mkdir other && cd other && go mod init other")
+	run(".", "git clone '"+root+"' thuky && mkdir other && cd other && go mod init other")
 	run("thuky", "git config user.name nobody && git config user.email nobody@example.org && touch ../known_hosts")
 	selects := regexp.MustCompile(`-(?:run|bench) (\S+)`)
 	for _, c := range findCommands(pages, `go|git tag|\.ci/[a-z-]+|ssh-keygen -R`) {

@@ -29,7 +29,7 @@ func TestAward_TakesNoOtherAwardsGrantor(t *testing.T) {
 		"Bình xét Cờ thi đua của Cụm; đề nghị Bộ trưởng tặng Cờ thi đua của Bộ":       "|",
 		"Bình xét đề nghị UBND tỉnh tặng Cờ thi đua, Giấy khen của Cụm trưởng":        "đề nghị UBND tỉnh tặng|",
 		"Bình xét đề nghị Cờ thi đua và tặng Giấy khen":                               "|",
-		"Bỏ phiếu đề nghị Bộ trưởng tặng 02 Bằng khen, Giám đốc Sở tặng 03 Giấy khen": "đề nghị Bộ trưởng tặng|",
+		"Bỏ phiếu đề nghị Bộ trưởng tặng 02 Bằng khen, Giám đốc Sở tặng 03 Giấy khen": "đề nghị Bộ trưởng tặng",
 	} {
 		verbs := slice.Map(clusterAt(t, heading).M.Elections, (*meeting.Election).VerbForAwardResult)
 		if got := strings.Join(verbs, "|"); got != want {

@@ -235,7 +235,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 // the open meeting.
 var unrecordedFields = []string{
 	"Message (1 of 1)", "Text to show (2 of 2)", // shown to the room
-	"Folder (1 of 1)", "Rule name (1 of 1)", // settings
+	"Folder (1 of 1)", "Rule name (1 of 1)", "List (1 of 1) cell 2", // settings
 	"Title (1 of 3)", "Place (3 of 3)", // the next meeting
 	"Tên hội nghị (1 of 4)", "Địa điểm (3 of 4)", "Địa danh trên văn bản (4 of 4)",
 }

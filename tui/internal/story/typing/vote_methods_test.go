@@ -63,6 +63,10 @@ func postFor(
 // electionOfFive returns the events of [fiveVoters] with the open vote "r1", in which the first three stand.
 func electionOfFive(method meeting.Method, isWeighted bool, seats int, paper tally.PaperType) []meeting.Body {
 	post := postFor("t", method, isWeighted, seats, paper)
+	if method == meeting.RollCallVote && seats > 1 {
+		post.Rule.Source = "Rule 4" // so that a winner with as many votes against raises no question
+	}
+
 	events := append(storytest.WithCandidates(fiveVoters(isWeighted), []meeting.NewElection{post}, 3),
 		meeting.RoundOpened{ID: "r1", Election: "t"})
 	if method.Secret() {

@@ -61,6 +61,8 @@ func setupFieldErrands(t *testing.T) []scenario {
 		fieldErrand(text.Terms, style(meeting.HouseStyle{
 			Terms: []meeting.Term{{Old: "đơn vị", New: "tổ"}}, Company: meeting.Company{Code: "0101"},
 		}), giving(text.HouseStyleName)),
+		fieldErrand(text.LetterNumber, begun,
+			showing(ui.DecisionsScreen, "ctrl+o"), pressing("Lê Văn Na", "enter", "enter", "left")),
 		fieldErrand(text.SignerList, begun, giving(text.SignersName), pressing("right", "tab")),
 		fieldErrand(text.Submitter, vietnameseMeeting("hoi-dong", "Hội đồng Thi đua - Khen thưởng Trường Mây"),
 			giving(text.ProposalDetailsName)),

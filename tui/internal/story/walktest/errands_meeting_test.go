@@ -66,7 +66,7 @@ func searchErrands() []scenario {
 		errand("ui.FindRowAction", full, showing(ui.AttendanceScreen, "left", "ctrl+f")),
 		errand("attendance.guestActions", closed, showing(ui.AttendanceScreen, "right", "ctrl+f")),
 		errand("speakers.Actions", closed, showing(ui.SpeakersScreen, "ctrl+f")),
-		errand("nominations.Actions", closed, showing(ui.NominationsScreen, "ctrl+f")),
+		errand("nominations.nominateActions", closed, showing(ui.NominationsScreen, "ctrl+f")),
 		errand("decisions.actionCommands", full, showing(ui.DecisionsScreen, "left", "ctrl+f")),
 		errand("scores.rankingActions", full, showing(ui.ScoresScreen, "ctrl+f")),
 		errand("vote.voteSearchDialog", full, showing(ui.VoteScreen, "ctrl+f")),

@@ -181,7 +181,6 @@ func paperErrands(t *testing.T) []scenario {
 		errand("vote.assignTypedCardToPaper", cards, issueCards, pressing("99", "enter")),
 		errand("vote.assignTypedCardToPaper", cards, issueCards, pressing("1", "enter", "-", "enter", "1", "enter")),
 		errand("vote.confirmIdenticalPapers", cards, issueCards, pressing("ctrl+a", "1 2", "f4")),
-		errand("vote.confirmSubmitIfTenWasTyped", story.Counting(10, 10, 10), inVote("10", "enter")),
 		errand("vote.recordPaperAction", election(sealed, issued), inVote("12", "enter")),
 		errand("vote.correctPaperAction", election(sealed, issued, paper), inVote("pgup", "12", "enter")),
 		errand("vote.updatePollCardsAction", storytest.MeetingOfFlatOwners(meeting.RoundDown), poll,

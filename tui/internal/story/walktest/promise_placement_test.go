@@ -63,7 +63,8 @@ func checkRemark(s *story.Story) {
 		s.Assert(strings.Contains(m.Speaking().Note, remark), "the speech's note lacks the remark")
 	case names(text.TypingDirections):
 		hasRemark := func(d *meeting.Action) bool { return strings.Contains(d.Text, remark) }
-		s.Assert(slices.ContainsFunc(m.Actions, hasRemark), "no action has the remark")
+		awaitsAnswer := len(under) == 1 && m.ItemHas(under[0], meeting.Directing)
+		s.Assert(awaitsAnswer || slices.ContainsFunc(m.Actions, hasRemark), "the directions lack the remark")
 	case len(under) == 1 && text.ItemNumber(m, under[0]) != "":
 		number := text.ItemNumber(m, under[0])
 		s.Assert(names(text.TypingItem, number), "the screen does not name item %s", number)

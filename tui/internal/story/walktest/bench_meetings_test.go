@@ -42,7 +42,7 @@ var vocabularies = map[lang.Lang]vocabulary{
 		},
 		words: "the|the|of|and|to|for|in|with|that|should|was|had been|would not|branch|budget|subscriptions|training|" +
 			"volunteers|the annual report|repairs|insurance|last year|grant|review|delayed|approved|regional|members|" +
-			"hall|newsletter|£1,250|12 per cent|by 30 June|on Tuesday|accounts,|survey|lease|safety|recieved|proposal",
+			"hall|newsletter|£1,250|12 per cent|by 30 June|on Tuesday|accounts,|survey|lease|safety|treasurerr|proposal",
 		openings: "%s said that|%s asked whether|In reply, %s noted|According to %s,|The report by %s covered",
 	},
 	lang.Vietnamese: {

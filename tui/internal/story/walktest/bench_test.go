@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"maps"
-	"os"
 	"regexp"
 	"runtime"
 	"runtime/pprof"
@@ -88,7 +87,7 @@ func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }
 // printSlowest prints the slowest step of each of the slowest commands.
 func printSlowest(steps []comparedStep) {
 	slices.SortFunc(steps, func(a, b comparedStep) int { return cmp.Compare(b.congress, a.congress) })
-	fmt.Fprintf(os.Stdout, "%11s %10s %6s  %-11s  %s\n", "congress", "usual", "growth", "meeting", "command: key")
+	fmt.Printf("%11s %10s %6s  %-11s  %s\n", "congress", "usual", "growth", "meeting", "command: key")
 
 	isPrinted := map[string]bool{}
 	for _, s := range steps {
@@ -101,7 +100,7 @@ func printSlowest(steps []comparedStep) {
 		if s.usual > 0 {
 			growth = fmt.Sprintf("×%.0f", s.congress.Seconds()/s.usual.Seconds())
 		}
-		fmt.Fprintf(os.Stdout, "%8.0f ms %7.1f ms %6s  %-11s  %s: %s\n",
+		fmt.Printf("%8.0f ms %7.1f ms %6s  %-11s  %s: %s\n",
 			milliseconds(s.congress), milliseconds(s.usual), growth, s.scenario, s.command, s.key)
 	}
 }

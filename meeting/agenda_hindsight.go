@@ -41,7 +41,7 @@ func (m *Meeting) Texts() (lines []string) {
 }
 
 // PublicInHindsight returns two public views of the state after the event numbered seq. The first
-// is what the public could see then. The second also lacks the items, business and passages that have
+// has the content that was public then. The second also lacks the items, business and passages that have
 // become confidential since. Neither view is signed, because signed minutes print their stored text.
 func (m *Meeting) PublicInHindsight(seq uint64) (shown, allowed *Meeting) {
 	unsigned := func() *Meeting {

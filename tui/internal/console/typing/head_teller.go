@@ -24,7 +24,7 @@ func (l *Line) keepHeadRole(c Context, f focus) {
 }
 
 // followHeadRole passes the reserved role to the line that should have it before msg, the named key, acts. If
-// msg gives that line up, it returns the request that handles msg instead. Otherwise it returns nil.
+// msg discards that line, it returns the request that handles msg instead. Otherwise it returns nil.
 func (l *Line) followHeadRole(c Context, f focus, msg tea.Msg, key string) request.Request {
 	if l.headLine == "" || !lacksHeadTeller(c) {
 		l.headLine = ""

@@ -118,7 +118,7 @@ func enterAttendance(draft *revise.Draft, lines []meeting.DetailLine, typed uint
 }
 
 // listNewcomers makes the people in the lines members from the start, if past lacks them. It returns the
-// meeting before the event numbered typed, where it leaves the cursor of draft.
+// meeting before the event numbered typed, and leaves the cursor of draft there.
 func listNewcomers(
 	draft *revise.Draft, past *meeting.Meeting, lines []meeting.DetailLine, typed uint64,
 ) (*meeting.Meeting, error) {

@@ -43,8 +43,9 @@ func (u *Unit) asRepresentedBy(p Person) Participant {
 // includes the unit matches a representative too, but only their honorific is
 // filled in.
 func (m *Meeting) LookUpParticipant(p Person) Participant {
-	listed, ok := m.findParticipant(func(x Person) bool {
-		return strings.EqualFold(x.Name, p.Name) && (p.Office == "" || strings.EqualFold(x.Office, p.Office))
+	hasName := func(name string) bool { return strings.EqualFold(name, p.Name) }
+	listed, ok := m.findParticipant(hasName, func(x Person) bool {
+		return p.Office == "" || strings.EqualFold(x.Office, p.Office)
 	})
 	if !ok {
 		p.Honorific = cmp.Or(p.Honorific, m.honorificOfRepresentative(p))
@@ -62,28 +63,25 @@ func (m *Meeting) FindParticipantByName(text string) (p Participant, unique bool
 		return Participant{}, false
 	}
 
-	return m.findParticipant(func(p Person) bool {
-		if !strings.Contains(text, p.Name) {
-			return false
-		}
+	return m.findParticipant(isNameIn(text), func(p Person) bool {
 		return text == p.Name || strings.EqualFold(text, p.Called()) || strings.EqualFold(text, p.String())
 	})
 }
 
-// findParticipant returns the first person whom the given function accepts, and
+// findParticipant returns the first person whom both functions accept, and
 // reports whether there is exactly one. It ignores people without a name. It
 // searches the members' representatives and substitutes, then the guests, then
 // the officers, and stops at the first group with a match.
-func (m *Meeting) findParticipant(match func(Person) bool) (first Participant, unique bool) {
+func (m *Meeting) findParticipant(hasName func(string) bool, match func(Person) bool) (first Participant, unique bool) {
 	var found []Participant
 	add := func(p Participant) {
-		if p.Name != "" && match(p.Person) && !slices.Contains(found, p) {
+		if p.Name != "" && hasName(p.Name) && match(p.Person) && !slices.Contains(found, p) {
 			found = append(found, p)
 		}
 	}
 	for _, u := range m.Units {
-		if sent := u.Sent(); sent.Name != "" && match(sent) {
-			add(u.asRepresentedBy(sent))
+		if sent := u.sentName(); sent != "" && hasName(sent) && match(u.Sent()) {
+			add(u.asRepresentedBy(u.Sent()))
 		}
 		if u.Substitute.Name != "" {
 			add(u.asRepresentedBy(u.Substitute))
@@ -528,3 +526,8 @@ var (
 		"%v has already taken part in a vote.",
 	})
 )
+
+// isNameIn returns a function that reports whether text contains a name.
+func isNameIn(text string) func(name string) bool {
+	return func(name string) bool { return strings.Contains(text, name) }
+}

@@ -77,7 +77,7 @@ func (w *BlockWriter) WriteMarkedListItem(marker, s string, isLast bool) {
 		w.WriteBlocks(document.Item{Runs: runsFromSpans(markup.ParseInline(s + ":")), Marker: marker})
 		w.WriteBlocks(IndentListItems(BlocksFromMarkup(SplitLines(ReplacePastedBullets(more))))...)
 		return
-	case !isLast && !endsWithAddressPattern().MatchString(s):
+	case !isLast && !endsWithAddress(s):
 		s += ";"
 	}
 	w.WriteBlocks(document.Item{Runs: []document.Run{{Text: AsSentence(s)}}, Marker: marker})

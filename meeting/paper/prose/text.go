@@ -30,7 +30,7 @@ func AsSentence(s string) string {
 		return s
 	}
 	punctuated := strings.ContainsAny(s[len(s)-1:], ":;") || endsSentence(s)
-	if punctuated || endsWithAddressPattern().MatchString(s) {
+	if punctuated || endsWithAddress(s) {
 		return s
 	}
 	return s + "."
@@ -46,8 +46,12 @@ func endsSentence(s string) bool {
 	return strings.ContainsRune(".!?…", last)
 }
 
-// endsWithAddressPattern matches text that ends with a web or email address.
-var endsWithAddressPattern = lazy.Regexp(`(?:^|\s)(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
+// endsWithAddress reports whether s ends with a web or email address.
+func endsWithAddress(s string) bool {
+	return addressPattern().MatchString(s[strings.LastIndexAny(s, " \t\n\f\r")+1:])
+}
+
+var addressPattern = lazy.Regexp(`^(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
 
 // finishedTextPattern matches text whose last sentence has ended, possibly
 // inside brackets or quotation marks, or that continues on the next line after

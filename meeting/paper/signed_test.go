@@ -257,12 +257,18 @@ func TestSignedText_KeepsCharactersThatTheRecordWouldNormalise(t *testing.T) {
 
 func TestSignedText_RejectsWhatCannotBePrinted(t *testing.T) {
 	for _, fields := range []string{
-		`"heading":"\u001b[2J"`, `"colour":"red"`, `"body":[{"type":"picture"}]`, `"body":[{"type":"table"}]`,
+		`"heading":"\u001b[2J"`, `"heading":"a\tb"`, `"heading":"\\\u202E"`, "\"heading\":\"\u0085\"", `}] [{`,
+		`"colour":"red"`, `"body":[{"type":"picture"}]`, `"body":[{"type":"table"}]`,
 		`"body":[{"type":"item","level":-1}]`, `"passages":[{"blocks":1}]`,
 		`"annexes":[{"body":[{"type":"table","table":{"columns":[{"title":"A"}],"rows":[["1","2"]]}}]}]`,
 	} {
 		if _, err := signedtext.Decode([]string{"[{" + fields + "}]"}); err == nil {
 			t.Errorf("%s is accepted", fields)
 		}
+	}
+
+	const escapes = `[{"heading":"C:\\temp\\u001b\n\ud83d\ude00"}]`
+	if got, err := signedtext.Decode([]string{escapes}); err != nil || got[0].Heading != "C:\\temp\\u001b\n\U0001F600" {
+		t.Errorf("Decode(%s) = %+v, %v", escapes, got, err)
 	}
 }

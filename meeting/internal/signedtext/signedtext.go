@@ -12,13 +12,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/slice"
@@ -104,6 +104,9 @@ func Decode(pieces []string) ([]Document, error) {
 	if err := errors.Join(checkCharacters(text), decoder.Decode(&stored)); err != nil {
 		return nil, err
 	}
+	if strings.TrimSpace(text[decoder.InputOffset():]) != "" {
+		return nil, errForm
+	}
 	for _, d := range stored {
 		if !d.isValid() {
 			return nil, errForm
@@ -112,20 +115,25 @@ func Decode(pieces []string) ([]Document, error) {
 	return mapOrNil(stored, storedDocument.load), nil
 }
 
-// checkCharacters returns an error if a string in the JSON text has a control character other
-// than a line break.
+// checkCharacters returns an error if the JSON text has a control character other than a line break,
+// either as itself or as an escape.
 func checkCharacters(text string) error {
 	isUnsafe := func(r rune) bool { return r != '\n' && unicode.In(r, unicode.Cc, unicode.Bidi_Control) }
-	for tokens := json.NewDecoder(strings.NewReader(text)); ; {
-		token, err := tokens.Token()
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if s, _ := token.(string); err != nil || strings.ContainsFunc(s, isUnsafe) {
+	if strings.ContainsFunc(text, isUnsafe) {
+		return errForm
+	}
+
+	for _, escape := range escapePattern().FindAllString(text, -1) {
+		var s string
+		if json.Unmarshal([]byte(`"`+escape+`"`), &s) != nil || strings.ContainsFunc(s, isUnsafe) {
 			return errForm
 		}
 	}
+	return nil
 }
+
+// escapePattern matches one escape in a JSON string.
+var escapePattern = lazy.Regexp(`\\(?:u....|.)`)
 
 // mapOrNil is like [slice.Map], but returns nil for an empty list, as the builders of documents do. A loaded
 // document then equals the one that was stored.

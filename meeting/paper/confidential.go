@@ -24,8 +24,12 @@ func ConfidentialDocuments(m *meeting.Meeting) []Document {
 	return rowNamed(ConfidentialKind).documents(m)
 }
 
+func hasConfidentialDocuments(m *meeting.Meeting) bool {
+	return m.HasClosedSession() && !m.IsRedacted()
+}
+
 func confidentialDocuments(m *meeting.Meeting) []Document {
-	if !m.HasClosedSession() || m.IsRedacted() {
+	if !hasConfidentialDocuments(m) {
 		return nil
 	}
 	closed := minutes.Confidential(m)

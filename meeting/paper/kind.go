@@ -82,7 +82,9 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 		planned = plansItem(m, meeting.Scores)
 	case NoWeights:
 		planned = m.IsWeighted()
-	case NoRegister, NoClosedSession:
+	case NoClosedSession:
+		return hasConfidentialDocuments(m)
+	case NoRegister:
 		planned = false
 	}
 	return planned || len(k.Build(m)) > 0

@@ -24,7 +24,7 @@ type Warning struct {
 // a section have the same problem, they share one warning. That warning points
 // to the first such passage.
 func EditedPassageWarnings(c *ui.Context) (warnings []Warning) {
-	if len(c.Meeting.EditedEntryKeys()) == 0 { // avoid building the minutes
+	if len(c.Meeting.EditedEntryKeys()) == 0 || !c.Meeting.Signing.IsZero() { // avoid building the minutes
 		return nil
 	}
 	for _, s := range c.Entries() {

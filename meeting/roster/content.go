@@ -102,6 +102,34 @@ func sampleLines(lines []Line) []Line {
 // examineColumn summarises what the cells in one column of the sample lines
 // appear to contain.
 func examineColumn(sample []Line, columnIndex int) columnEvidence {
+	return classifiedCells(nil).examineColumn(sample, columnIndex)
+}
+
+// classifiedCells holds the results of [classifyCell], by the text of the cell. A nil map keeps none.
+type classifiedCells map[string]classifiedCell
+
+type classifiedCell struct {
+	content        cellContent
+	hasCommonName  bool
+	isOrganisation bool
+}
+
+func (known classifiedCells) classify(cell string) classifiedCell {
+	c, ok := known[cell]
+	if ok {
+		return c
+	}
+
+	c.content, c.hasCommonName = classifyCell(cell)
+	c.isOrganisation = c.content == otherText && splitIntoWords(truncate(cell)).mentionsOrganisationOrPlace()
+	if known != nil {
+		known[cell] = c
+	}
+	return c
+}
+
+// examineColumn is like the function [examineColumn], but classifies no known cell again.
+func (known classifiedCells) examineColumn(sample []Line, columnIndex int) columnEvidence {
 	var (
 		e             columnEvidence
 		counts        [contentCount]int
@@ -112,21 +140,21 @@ func examineColumn(sample []Line, columnIndex int) columnEvidence {
 	seen := map[string]bool{}
 	for _, l := range sample {
 		cell := l.cell(columnIndex)
-		c, hasCommonName := classifyCell(cell)
-		if c == noContent {
+		c := known.classify(cell)
+		if c.content == noContent {
 			continue
 		}
 
 		e.filled++
-		counts[c]++
+		counts[c.content]++
 		seen[cell] = true
-		if hasCommonName {
+		if c.hasCommonName {
 			e.common++
 		}
 		if !strings.ContainsAny(cell, "0123456789") {
 			withoutDigits++
 		}
-		if c == otherText && splitIntoWords(truncate(cell)).mentionsOrganisationOrPlace() {
+		if c.isOrganisation {
 			organisations++
 		}
 		if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {

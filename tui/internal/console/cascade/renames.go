@@ -91,10 +91,8 @@ func (r Renames) WarnOfOldName(c *ui.Context) request.Request {
 	if c.VisibleToRoom {
 		m = m.Public()
 	}
-	for _, x := range r {
-		if warnings := x.Warnings(c, m); warnings != nil {
-			return ui.Warn{Text: strings.Join(warnings, " ")}
-		}
+	if warnings := revise.Warnings(c, m, r); warnings != nil {
+		return ui.Warn{Text: strings.Join(warnings[0], " ")}
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper/minutes"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/console/cascade"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/ui"
@@ -54,10 +55,8 @@ func (s *Session) previewLines(c *ui.Context, plan *cascade.Plan) []widget.Span 
 			lines = append(lines, widget.Warning.Span("! "+c.T(warning, args...)))
 		}
 	}
-	for _, r := range s.draft.Renames {
-		for _, warning := range r.Warnings(c, after) {
-			lines = append(lines, widget.Warning.Span("! "+warning))
-		}
+	for _, warning := range slices.Concat(revise.Warnings(c, after, s.draft.Renames)...) {
+		lines = append(lines, widget.Warning.Span("! "+warning))
 	}
 	for _, u := range after.Units {
 		neverCame := wasMarkedPresent(c.Meeting.Unit(u.ID)) && !wasMarkedPresent(u)

@@ -2,6 +2,7 @@ package revise
 
 import (
 	"reflect"
+	"sync"
 
 	"thuky/meeting"
 )
@@ -14,8 +15,8 @@ const (
 	officeField meeting.Field = "office"
 )
 
-// visitValues calls visit with v and with each exported value within it. field is
-// the innermost struct field that holds the value.
+// visitValues calls visit with v and with each exported value within it, apart from the bytes and
+// marks of a list. field is the innermost struct field that holds the value.
 func visitValues(v reflect.Value, field meeting.Field, visit func(field meeting.Field, v reflect.Value)) {
 	visit(field, v)
 	switch v.Kind() {
@@ -24,16 +25,41 @@ func visitValues(v reflect.Value, field meeting.Field, visit func(field meeting.
 			visitValues(v.Elem(), field, visit)
 		}
 	case reflect.Slice:
+		if v.Type().Elem().Kind() == reflect.Uint8 {
+			return
+		}
 		for i := range v.Len() {
 			visitValues(v.Index(i), field, visit)
 		}
 	case reflect.Struct:
-		for i := range v.NumField() {
-			if f := v.Type().Field(i); f.IsExported() {
-				visitValues(v.Field(i), meeting.FieldOf(f), visit)
-			}
+		for _, f := range exportedFieldsOf(v.Type()) {
+			visitValues(v.Field(f.index), f.key, visit)
 		}
 	}
+}
+
+type structField struct {
+	index int
+	key   meeting.Field
+}
+
+// exportedFields holds the []structField of each reflect.Type, because a list of members repeats one
+// type hundreds of times.
+var exportedFields sync.Map
+
+// exportedFieldsOf returns the exported fields of the struct type t.
+func exportedFieldsOf(t reflect.Type) (fields []structField) {
+	if known, ok := exportedFields.Load(t); ok {
+		return known.([]structField)
+	}
+
+	for i := range t.NumField() {
+		if f := t.Field(i); f.IsExported() {
+			fields = append(fields, structField{i, meeting.FieldOf(f)})
+		}
+	}
+	exportedFields.Store(t, fields)
+	return fields
 }
 
 // Mentions matches the entries that contain the given ID anywhere.
@@ -51,15 +77,23 @@ func Mentions(id meeting.ID) Match {
 
 // edited returns a deep copy of b in which edit has been able to set each value.
 func edited(b meeting.Body, edit func(field meeting.Field, v reflect.Value)) meeting.Body {
-	raw, _ := meeting.EncodeBody(b) // DecodeBody fails if this did
-	fresh, err := meeting.DecodeBody(meeting.Event{Kind: b.Kind(), Body: raw})
-	if err != nil {
-		return b
-	}
-	v := reflect.New(reflect.TypeOf(fresh)).Elem()
-	v.Set(reflect.ValueOf(fresh))
+	v := reflect.New(reflect.TypeOf(b)).Elem()
+	v.Set(reflect.ValueOf(b))
+	visitValues(v, "", unshare)
 	visitValues(v, "", edit)
 	return v.Interface().(meeting.Body)
+}
+
+// unshare makes v, if it is a pointer or a slice, refer to a shallow copy of its contents.
+func unshare(_ meeting.Field, v reflect.Value) {
+	switch {
+	case v.Kind() == reflect.Pointer && !v.IsNil():
+		own := reflect.New(v.Type().Elem())
+		own.Elem().Set(v.Elem())
+		v.Set(own)
+	case v.Kind() == reflect.Slice && !v.IsNil():
+		v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))
+	}
 }
 
 // withID returns b with the given value in its ID field, if it has one.

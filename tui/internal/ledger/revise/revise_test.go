@@ -178,7 +178,7 @@ func TestEnter_RenamesOnlyCopiesOfTheSamePerson(t *testing.T) {
 				d.GoToDetailsOf(meeting.FieldID(c.change, meeting.IDField))
 			}, c.change)
 			got := r.Speeches[0].Speaker + "; " + r.Speeches[1].Speaker + "; " + r.Speeches[2].Speaker
-			warnings := d.Renames[0].Warnings(lang.English, r.Meeting)
+			warnings := revise.Warnings(lang.English, r.Meeting, d.Renames[:1])
 			if got != c.want || (warnings != nil) != c.warns {
 				t.Errorf("the speakers are %q, with the warnings %q", got, warnings)
 			}

@@ -26,8 +26,8 @@ func (g *Guard) PrivacyNotice() (notice lang.Text, shown bool) {
 	case g.Screens.IsDevice():
 		return text.ConfidentialDevice, g.Screens.Meeting().InClosedSession()
 	}
-	hasSecrets := g.Screens.Meeting().InClosedSession() || len(g.current().openings) > 0
-	return text.ConfidentialCurtain, hasSecrets && g.Room.HidesSecrets()
+	hasSecrets := func() bool { return g.Screens.Meeting().InClosedSession() || len(g.current().openings()) > 0 }
+	return text.ConfidentialCurtain, g.Room.HidesSecrets() && hasSecrets()
 }
 
 // IsNoticeInput reports whether msg goes to a full-screen notice that hides confidential

@@ -170,13 +170,17 @@ func (s secretary) hold(method string, v vote) {
 }
 
 // declare follows F4 until the round with the given index is declared. It gives the first answer
-// to any question.
+// to any question, except that votes against a name do not change the rule.
 func (s secretary) declare(round int) {
 	s.T.Helper()
 	s.pressF4Until("the declaration", func() bool {
 		switch s.App.Controls().Dialog().(type) {
 		case *dialog.Confirm, *dialog.Pick:
-			s.press(s.App.Controls().Buttons()[0].Name)
+			buttons := s.App.Controls().Buttons()
+			if buttons[0].Description == text.ShareOfOpposed {
+				buttons = buttons[1:]
+			}
+			s.press(buttons[0].Name)
 		}
 		rounds := s.M().Rounds
 		return len(rounds) > round && rounds[round].State == meeting.Declared

@@ -103,6 +103,10 @@ func (ch *chooser) rewriteSource(group lang.Text, s string) string {
 func (ch *chooser) ownerOf(own change, at []int) change {
 	owner := source{change: own}
 	for _, s := range ch.sources {
+		if s.group == text.ReplaceNames && !strings.Contains(own.was, s.words) { // much quicker than s.find
+			continue
+		}
+
 		covers := func(place []int) bool {
 			isCopy := s.group != text.ReplaceNames || own.was[place[0]:place[1]] == s.words
 			return isCopy && place[0] <= at[0] && at[1] <= place[1]

@@ -36,14 +36,16 @@ func (p *plan) addedNotes() []string {
 }
 
 // attachNotes gives each offer of p the notes that its tick alone adds to the minutes.
-func (e *Editor) attachNotes(p *plan) {
-	if len(p.addedNotes()) == 0 {
+func (p *plan) attachNotes() {
+	addsNotes := func(p *plan) bool { return len(p.addedNotes()) > 0 }
+	if !addsNotes(p) {
 		return
 	}
 
+	alone := planner{p.c, p.replacement, p.buffer}.plansOfSingleChanges(p.offers, addsNotes)
 	for i, o := range p.offers {
-		if o.group != text.ReplaceOwnText {
-			p.offers[i].notes = e.planOnly(p, o.change).addedNotes()
+		if only := alone[o.change]; only != nil {
+			p.offers[i].notes = only.addedNotes()
 		}
 	}
 }

@@ -23,11 +23,14 @@ type minutesCache struct {
 // MinutesSections returns the sections of the open meeting's minutes, each with
 // its passages of text. The result is cached until the meeting record changes.
 func (w *Workspace) MinutesSections() []paper.Section {
-	return w.cache.sections.Of(w.VisibleMeeting(), func(m *meeting.Meeting) []paper.Section {
-		sections := paper.MinutesSections(m)
-		editor.WarnOfDifferingActions(m, sections)
-		return sections
-	})
+	return w.cache.sections.Of(w.VisibleMeeting(), SectionsOf)
+}
+
+// SectionsOf returns the sections of the minutes of m, with all the warnings that the editor shows.
+func SectionsOf(m *meeting.Meeting) []paper.Section {
+	sections := paper.MinutesSections(m)
+	editor.WarnOfDifferingActions(m, sections)
+	return sections
 }
 
 // UntidyLineCount returns the number of lines of the minutes that tidying

@@ -1,0 +1,54 @@
+package tui
+
+import (
+	"maps"
+	"sync"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/workspace"
+	"thuky/tui/internal/widget/request"
+)
+
+// calculate runs r in the background, and then handles its result as if r had run at once. It runs r
+// again if the meeting has changed meanwhile, because the result could overwrite that change.
+func (a *App) calculate(r ui.Calculate) tea.Cmd {
+	c, answered, isClicked := a.detachedContext(), a.dialogs.Answered(), a.mouse.clicked
+	head := a.ledger.M.Head().Hash
+
+	finish := func(result request.Request) tea.Cmd {
+		if a.ledger.M == nil || a.ledger.ID != c.MeetingID {
+			return nil
+		}
+		if a.ledger.M.Head().Hash != head || a.hasUnsavedMinutes() {
+			result = a.minutes.Save(a.screenContext(), r)
+		}
+
+		a.mouse.clicked = isClicked
+		defer func() { a.mouse.clicked = false }()
+		return a.dialogs.WithAnswered(answered, func() tea.Cmd { return a.handle(result) })
+	}
+
+	a.isCalculating = true
+	return a.read(func() tea.Msg {
+		result := r(c)
+		return request.Run(func() tea.Cmd {
+			a.isCalculating = false
+			return a.saves.WhenIdle(request.Run(func() tea.Cmd { return finish(result) }))
+		})
+	})
+}
+
+// detachedContext returns the context for a [ui.Calculate]. It shares nothing that the event loop modifies.
+func (a *App) detachedContext() *ui.Context {
+	c := a.screenContext()
+	m, drafts := c.Meeting.AsOf(c.Meeting.Head().Seq), maps.Clone(a.ledger.Drafts)
+	return &ui.Context{
+		Frame: c.Frame, Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
+		NewID:   c.NewID,
+		Draft:   func(key string) string { return drafts[key] },
+		Entries: sync.OnceValue(func() []paper.Section { return workspace.SectionsOf(m) }),
+	}
+}

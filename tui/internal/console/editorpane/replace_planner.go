@@ -1,0 +1,83 @@
+package editorpane
+
+import (
+	"maps"
+	"slices"
+
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// reasonToCome stands for the reason that the secretary gives after the preview.
+const reasonToCome = "[…]"
+
+// A planner makes the plans of one replacement, for different ticks.
+type planner struct {
+	c *ui.Context
+	replacement
+	buffer *editor.Buffer // has the saved minutes; it is not the editor's, because planning runs in the background
+}
+
+func newPlanner(c *ui.Context, r replacement) planner {
+	e := New(nil, nil)
+	e.loadBuffer(c)
+	return planner{c, r, e.buffer}
+}
+
+// plan returns the plan for the changes that are ticked. reason explains any change to the names
+// in a declared result.
+func (x planner) plan(reason string, isTicked func(change) bool) *plan {
+	p := x.planSources(reason, isTicked)
+	p.replaceInOwnText()
+	return p
+}
+
+// planSources is like plan, but leaves the secretary's own text as it is.
+func (x planner) planSources(reason string, isTicked func(change) bool) *plan {
+	p := &plan{c: x.c, buffer: x.buffer, after: x.c.Meeting.AsOf(x.c.Meeting.Head().Seq)}
+	p.chooser = chooser{replacement: x.replacement, find: x.query.Finder(), isTicked: isTicked}
+
+	p.replaceNames(reason)
+	p.replaceInMotions()
+	p.replaceInWaitingMotions()
+	p.replaceInDetails()
+	p.replaceInHouseStyle()
+	return p
+}
+
+// planAllowedChanges returns the plan that makes and offers every change that the meeting allows.
+// refusal explains one of the others.
+func (x planner) planAllowedChanges() (_ *plan, refusal error) {
+	p := x.plan(reasonToCome, func(change) bool { return true })
+	if p.err == nil {
+		return p, nil
+	}
+
+	refused := x.plansOfSingleChanges(p.offers, func(p *plan) bool { return p.err != nil })
+	allowed := x.plan(reasonToCome, func(c change) bool { return refused[c] == nil })
+	allowed.offers = slices.DeleteFunc(allowed.offers, func(o offer) bool { return refused[o.change] != nil })
+	return allowed, p.err
+}
+
+// plansOfSingleChanges returns the plan of each offer that is enough to make hasEffect true. It skips
+// the secretary's own text. A common name has hundreds of offers, few of which have an effect, so it
+// tries halves of them at a time.
+func (x planner) plansOfSingleChanges(offers []offer, hasEffect func(*plan) bool) map[change]*plan {
+	found := map[change]*plan{}
+	offers = slices.DeleteFunc(slices.Clone(offers), func(o offer) bool { return o.group == text.ReplaceOwnText })
+	for half := range slices.Chunk(offers, max(1, (len(offers)+1)/2)) {
+		p := x.planSources(reasonToCome, func(c change) bool {
+			return slices.ContainsFunc(half, func(o offer) bool { return o.change == c })
+		})
+
+		switch {
+		case !hasEffect(p):
+		case len(half) == 1:
+			found[half[0].change] = p
+		default:
+			maps.Copy(found, x.plansOfSingleChanges(half, hasEffect))
+		}
+	}
+	return found
+}

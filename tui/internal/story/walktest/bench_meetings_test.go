@@ -23,6 +23,11 @@ var (
 	congressSize = meetingSize{members: 500, candidates: 60, items: 30, words: 20000}
 )
 
+// times returns s with every count multiplied by n.
+func (s meetingSize) times(n int) meetingSize {
+	return meetingSize{s.members * n, s.candidates * n, s.items * n, s.words * n}
+}
+
 // seats returns the number of candidates who can win.
 func (s meetingSize) seats() int { return s.candidates * 3 / 4 }
 
@@ -31,6 +36,9 @@ type vocabulary struct {
 	nameParts [3]string
 	words     string
 	openings  string // each takes a person's name
+
+	commonWord string // one of words
+	term       string // the program's word for the meeting
 }
 
 var vocabularies = map[lang.Lang]vocabulary{
@@ -44,6 +52,8 @@ var vocabularies = map[lang.Lang]vocabulary{
 			"volunteers|the annual report|repairs|insurance|last year|grant|review|delayed|approved|regional|members|" +
 			"hall|newsletter|£1,250|12 per cent|by 30 June|on Tuesday|accounts,|survey|lease|safety|treasurerr|proposal",
 		openings: "%s said that|%s asked whether|In reply, %s noted|According to %s,|The report by %s covered",
+
+		commonWord: "budget", term: "meeting",
 	},
 	lang.Vietnamese: {
 		nameParts: [3]string{
@@ -55,6 +65,8 @@ var vocabularies = map[lang.Lang]vocabulary{
 			"hội viên|nhiệm kỳ|thống nhất|rà soát|khen thưởng|vốn vay|thị trường,|sản phẩm|an toàn|quy chế|bổ sung|" +
 			"25 triệu đồng|12%|trước ngày 30/6|quý II|khó khăn|giải pháp|nguyên liệu|truyền thông|sử lý|đề xuất",
 		openings: "Đồng chí %s cho rằng|Ông %s hỏi về|Bà %s đề nghị|Theo đại biểu %s,|Tham luận của %s nêu",
+
+		commonWord: "hội viên", term: "Hội nghị",
 	},
 }
 
@@ -63,6 +75,7 @@ type preparedMeeting struct {
 	backend *story.Backend
 	clock   story.Clock
 	meeting *meeting.Meeting
+	source  *generator
 }
 
 // A generator records a meeting with seeded names and text.
@@ -76,11 +89,12 @@ type generator struct {
 	clock   story.Clock
 }
 
-// meetingStates names the states of a generated meeting, in order.
-var meetingStates = []string{"planned", "running", "counting", "closed"}
+// meetingStates names the states of a generated meeting, in order. In "mirrored", a projector mirrors
+// the count. In "home", the program opens on the start screen.
+var meetingStates = []string{"planned", "running", "counting", "mirrored", "closed", "signed", "home"}
 
 // prepareMeetings returns a meeting in each of meetingStates. It has a roll call, debates with
-// motions and actions, and an election by ballot papers.
+// motions and actions, a confidential item, and an election by ballot papers.
 func prepareMeetings(tb testing.TB, l lang.Lang, size meetingSize) map[string]preparedMeeting {
 	g := &generator{
 		vocabulary: vocabularies[l], tb: tb, size: size, random: rand.New(rand.NewPCG(1, 2)),
@@ -93,10 +107,16 @@ func prepareMeetings(tb testing.TB, l lang.Lang, size meetingSize) map[string]pr
 	}
 
 	prepared := map[string]preparedMeeting{}
-	for i, advance := range []func(){func() { g.plan(l) }, g.debate, g.count, g.close} {
-		advance()
-		prepared[meetingStates[i]] = preparedMeeting{g.backend.Clone(), g.clock, g.backend.Replay(tb, story.MeetingID)}
+	advance := map[string]func(){
+		"planned": func() { g.plan(l) }, "running": g.debate, "counting": g.count, "closed": g.close, "signed": g.sign,
 	}
+	for _, state := range meetingStates {
+		if record := advance[state]; record != nil {
+			record()
+		}
+		prepared[state] = preparedMeeting{g.backend.Clone(), g.clock, g.backend.Replay(tb, story.MeetingID), g}
+	}
+	prepared["mirrored"].backend.Settings["one-screen"] = []byte("on")
 	return prepared
 }
 
@@ -183,6 +203,9 @@ func (g *generator) debate() {
 		}
 		bodies = append(bodies, meeting.ItemBegun{Item: item.ID}, g.minutesOf(item.ID, g.size.words/len(debates)),
 			meeting.ActionGiven{NewAction: action})
+		if i == 1 {
+			bodies = append(bodies, meeting.ConfidentialitySet{Item: item.ID, Confidential: true})
+		}
 		if i%3 == 1 {
 			g.record(append(bodies, g.motion("m"+item.ID)...)...)
 			g.declare("m" + item.ID)
@@ -198,14 +221,19 @@ func (g *generator) minutesOf(item meeting.ID, words int) (edit meeting.MinutesE
 	for words > 0 {
 		entry := meeting.EntryEdit{Key: meeting.TypedTextKey(meeting.ID(fmt.Sprint(item, "t", len(order.Keys))))}
 		for range 1 + g.random.IntN(4) {
-			line := fmt.Sprintf(g.oneOf(g.openings), g.anyMember().Name) + " " + g.phrase(5+g.random.IntN(20)) + ". " +
-				name.Capitalise(g.phrase(5+g.random.IntN(20))) + g.oneOf(".|.|.|")
+			line := g.paragraph()
 			entry.Lines, words = append(entry.Lines, line), words-len(strings.Fields(line))
 		}
 		edit.Entries, order.Keys = append(edit.Entries, entry), append(order.Keys, entry.Key)
 	}
 	edit.Orders = []meeting.SectionOrder{order}
 	return edit
+}
+
+// paragraph returns two sentences about what a member said. The last full stop may be missing.
+func (g *generator) paragraph() string {
+	return fmt.Sprintf(g.oneOf(g.openings), g.anyMember().Name) + " " + g.phrase(5+g.random.IntN(20)) + ". " +
+		name.Capitalise(g.phrase(5+g.random.IntN(20))) + g.oneOf(".|.|.|")
 }
 
 // motion returns the events of a motion that has been counted.
@@ -264,3 +292,5 @@ func (g *generator) close() {
 	g.declare("r1")
 	g.record(meeting.ItemBegun{Item: story.ItemID(g.size.items - 1)}, meeting.Closed{Draft: true})
 }
+
+func (g *generator) sign() { g.record(paper.Sign(g.backend.Replay(g.tb, story.MeetingID))...) }

@@ -26,10 +26,12 @@ import (
 var (
 	slowestCount = flag.Int("slowest", 10, "the number of steps that the benchmark prints")
 	onlyCommands = flag.String("commands", "", "time only the commands that match")
+	isDoubled    = flag.Bool("double", false, "compare the congress with one of twice its size")
 )
 
-// BenchmarkEveryCommand gives every command of the menu, and types in and answers its dialogs. It does
-// so in a usual meeting and in a congress, and prints the slowest steps of the congress, one for each command.
+// BenchmarkEveryCommand gives every command of the menu, types in and answers its dialogs, and undoes it.
+// It also gives the longInputs. It does so in a usual meeting and in a congress, and prints the slowest
+// steps of the congress, one for each command.
 //
 // A step is one key. Its time is the processor time of Update and View, for the key and for each message
 // that follows from it. Background commands do not count. The target is 100 ms.
@@ -38,17 +40,24 @@ var (
 // profile, the label "command" marks the timed work; see the -tagfocus flag of go tool pprof.
 func BenchmarkEveryCommand(b *testing.B) {
 	useIdleEditor(b)
+	small, large := usualSize, congressSize
+	if *isDoubled {
+		small, large = congressSize, congressSize.times(2)
+	}
+
 	var steps []comparedStep
 	for _, language := range []struct {
 		name string
 		lang lang.Lang
 	}{{"en", lang.English}, {"vi", lang.Vietnamese}} {
 		b.Run(language.name, func(b *testing.B) {
-			usual, congress := prepareMeetings(b, language.lang, usualSize), prepareMeetings(b, language.lang,
-				congressSize)
+			usual, congress := prepareMeetings(b, language.lang, small), prepareMeetings(b, language.lang, large)
 			for _, state := range meetingStates {
 				b.Run(state, func(b *testing.B) {
 					sc := scenario{name: language.name + "/" + state, lang: language.lang}
+					if state == "home" {
+						sc.option = story.StartAtHome
+					}
 					steps = append(steps, compareMeetings(b, sc, usual[state], congress[state])...)
 				})
 			}
@@ -158,9 +167,12 @@ func timeCommands(b *testing.B, sc scenario, prepared preparedMeeting) map[timed
 	isWanted := regexp.MustCompile(*onlyCommands).MatchString
 	for _, m := range w.allMoves() {
 		if isWanted(m.command) {
-			w.timeMove(m)
+			w.timeTask(m.tab, m.command, func() { w.give(m) })
 		}
-		if w.Ended() || w.situation() != w.atStart {
+	}
+	for _, in := range longInputs {
+		if isWanted(in.name) {
+			w.timeTask(in.screen+1, in.name, func() { in.give(w, prepared.source) })
 			w.restart()
 		}
 	}
@@ -177,6 +189,9 @@ func (w *timedWalker) restart() {
 	w.Story = &story.Story{T: tb, Backend: w.prepared.backend.Clone(), Clock: &clock}
 	options := tui.Options{Now: clock.Now, Theme: "dark", OnPanic: teadriver.FailOnPanic(tb)}
 	w.route.inLanguage(&options)
+	if w.route.option != nil {
+		w.route.option(&options)
+	}
 	app, err := tui.New(w.Backend, options)
 	if err != nil {
 		w.b.Fatal(err)
@@ -184,15 +199,16 @@ func (w *timedWalker) restart() {
 
 	w.watch = stopwatch{App: app, step: timedStep{"(open)", "first frames"}, longest: w.watch.longest}
 	w.App, w.Program, w.replayed = app, teadriver.Start(tb, &w.watch, 120, 36), w.prepared.meeting
+	w.KeepProjectorOn()
 	w.atStart = w.situation()
 }
 
 // situation summarises the state that a command may leave behind, apart from the selection.
 func (w *timedWalker) situation() string {
 	c := w.controls()
-	_, isCovered := c.RoomState()
+	choice, isCovered := c.RoomState()
 	return fmt.Sprint(len(w.events()), w.Backend.Order, c.NextStep(), len(c.Dialogs()), c.Gathered(), isCovered,
-		w.Backend.Settings)
+		choice.ForceSlide, w.Backend.Settings)
 }
 
 // allMoves returns each command of the menu, on the first tab that has it. It adds typing on every tab.
@@ -217,16 +233,38 @@ func (w *timedWalker) goTo(tab int) {
 	w.aim(move{tab: tab})
 }
 
-// timeMove gives the command of m, and answers the dialogs that follow.
-func (w *timedWalker) timeMove(m move) {
+// timeTask begins the named task on a tab, and answers the dialogs that follow. It then undoes
+// whatever the task has recorded.
+func (w *timedWalker) timeTask(tab int, task string, begin func()) {
 	defer func() {
 		if cause := recover(); cause != nil && cause != (stopWalk{}) {
 			panic(cause)
 		}
+		if w.Ended() || w.situation() != w.atStart {
+			w.restart()
+		}
 	}()
 
-	w.goTo(m.tab)
-	w.doing, w.watch.step.command = m.command, particulars.ReplaceAllString(m.command, "…")
+	w.goTo(tab)
+	w.doing, w.watch.step.command = task, particulars.ReplaceAllString(task, "…")
+	events := len(w.events())
+	begin()
+
+	const mostDialogs = 6
+	for n := 0; n < mostDialogs && !w.Ended() && w.dialog() != nil; n++ {
+		w.typeAndAnswer(w.dialog())
+	}
+	if !w.Ended() && w.dialog() == nil && w.controls().IsInEditor() {
+		w.write("An")
+		w.press("esc")
+	}
+	if !w.Ended() && w.dialog() == nil && len(w.events()) > events {
+		w.press("ctrl+z")
+	}
+}
+
+// give gives the command of m.
+func (w *timedWalker) give(m move) {
 	switch m.command {
 	case typeWords:
 		w.watch.step.command = "(keys on " + ui.ScreenNames[m.tab-1][lang.English] + ")"
@@ -238,15 +276,6 @@ func (w *timedWalker) timeMove(m move) {
 		w.press("f4")
 	default:
 		w.chooseFromMenu(m.command)
-	}
-
-	const mostDialogs = 3
-	for n := 0; n < mostDialogs && !w.Ended() && w.dialog() != nil; n++ {
-		w.typeAndAnswer(w.dialog())
-	}
-	if !w.Ended() && w.dialog() == nil && w.controls().IsInEditor() {
-		w.write("An")
-		w.press("esc")
 	}
 }
 

@@ -1,6 +1,8 @@
 package spellcheck
 
 import (
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/meeting/name"
 	"thuky/tui/internal/editor/abbreviation"
 	"thuky/tui/internal/screen/ui"
@@ -13,15 +15,20 @@ import (
 func (d *Dictionary) Abbreviations() *abbreviation.List { return d.abbreviations }
 
 // SetAbbreviations replaces the abbreviations, and returns a request that saves them for later sessions. It
-// returns nil if l has the same entries.
+// returns nil if l has the same entries, unless they have failed to save.
 func (d *Dictionary) SetAbbreviations(settings Settings, l *abbreviation.List) request.Request {
 	lines := l.String()
-	if lines == d.abbreviations.String() {
+	if lines == d.abbreviations.String() && !d.areAbbreviationsUnsaved {
 		return nil
 	}
 
-	d.abbreviations = l
-	return request.Try(func() error { return settings.SaveSetting(abbreviation.Setting, []byte(lines)) })
+	d.abbreviations, d.areAbbreviationsUnsaved = l, false
+	return request.Background(func() tea.Msg {
+		if err := settings.SaveSetting(abbreviation.Setting, []byte(lines)); err != nil {
+			return request.Batch{request.Call(func() { d.areAbbreviationsUnsaved = true }), request.Error{Err: err}}
+		}
+		return nil
+	})
 }
 
 // abbreviationsForm returns a form that edits the abbreviations as lines of text.

@@ -276,6 +276,17 @@ func TestAbbreviations_ListTakesPastesAndCanBeEmptied(t *testing.T) {
 	s.Assert(savedAbbreviations(s) == "", "the list is %q", savedAbbreviations(s))
 }
 
+func TestAbbreviations_SameListIsSavedAfterFailure(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5))
+	s.Backend.SettingErr = os.ErrPermission
+	explain(s, "đv | đơn vị").WantNot(text.AbbreviationsSaved[lang.Vietnamese])
+
+	s.Backend.SettingErr = nil
+	explain(s, "đv|đơn vị").WantText(text.AbbreviationsSaved)
+	s.Assert(savedAbbreviations(s) == "đv | đơn vị", "the list is %q", savedAbbreviations(s))
+}
+
 // withSecretAbbreviations returns a closed conference with abbreviations in a public item, a private note and
 // a confidential item. The last two have the marker of secrets, and so does the list.
 func withSecretAbbreviations(t *testing.T) *story.Story {

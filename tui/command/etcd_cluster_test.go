@@ -28,7 +28,12 @@ type clusterConsole struct {
 // startCluster starts a server with a meeting made from bodies, and returns its address.
 func startCluster(t *testing.T, bodies []meeting.Body) string {
 	t.Helper()
-	url := etcdtest.Start(t, 1).URL()
+	return importMeeting(t, etcdtest.Start(t, 1).URL(), bodies)
+}
+
+// importMeeting stores a meeting made from bodies on the server at url, and returns url.
+func importMeeting(t *testing.T, url string, bodies []meeting.Body) string {
+	t.Helper()
 	fixture.UseHome(t)
 	keeper, err := etcd.OpenKeeper(url)
 	fixture.Must(t, err)
@@ -124,14 +129,15 @@ func TestCluster_RecordsTextOfStoppedConsoles(t *testing.T) {
 	running := story.Begun(5, 5)
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
 	press := func(key string) func(*clusterConsole) { return func(c *clusterConsole) { c.Press(key) } }
+	handOver := func(c *clusterConsole) { c.Choose(text.HandOverName) }
 	for name, c := range map[string]struct {
 		bodies []meeting.Body
 		run    func(*clusterConsole)
 	}{
 		"closing":      {running, press("f8")},
-		"exporting":    {running, press("f7")},
+		"exporting":    {closed, press("f7")},
 		"signing":      {closed, press("f8")},
-		"handing over": {closed, func(c *clusterConsole) { c.Choose(text.HandOverName) }},
+		"handing over": {running, handOver},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "closing" {
@@ -162,7 +168,7 @@ func TestCluster_TypingDoesNotJoinTextOfStoppedConsole(t *testing.T) {
 	there.Press("The door sticks.", "enter", "And the window")
 	there.stop()
 
-	here.Press("The gutter is blocked.", "enter", "f7", "esc", "A tap drips.", "enter", "esc")
+	here.Press("The gutter is blocked.", "enter", "f8", "esc", "A tap drips.", "enter", "esc")
 	here.wantMinuted(1, "The gutter is blocked.", "And the window", "A tap drips.")
 	here.wantMinuted(0, "windowA", "window A")
 }
@@ -176,7 +182,7 @@ func TestCluster_RecordsSpeechNoteOfStoppedConsole(t *testing.T) {
 	there.stop()
 	here.wantMinuted(0, "door")
 
-	here.Press("f7")
+	here.Choose(text.HandOverName)
 	here.wantMinuted(1, "door sticks")
 	here.Press("esc")
 	here.Assert(here.App.Controls().Dialog() == nil, "the other console's note is open")
@@ -193,6 +199,23 @@ func TestCluster_ClosingLeavesRunningConsoleItsSentence(t *testing.T) {
 
 	there.Press(" sticks.", "enter", "esc")
 	here.wantMinuted(1, "The door", "The door sticks.", "The roof leaks.")
+}
+
+func TestCluster_SentenceOfSleepingConsoleIsMinutedOnce(t *testing.T) {
+	cluster := etcdtest.Start(t, 1)
+	url := importMeeting(t, cluster.URL(), story.Begun(5, 5))
+	here, asleep := newConsole(t, url), newConsole(t, url)
+	asleep.Press("The roof leaks.", "enter", "The door")
+	_, err := cluster.Client().Delete(t.Context(), "thuky/1/machine/"+asleep.keeper.Machine()) // it gets no pings
+	fixture.Must(t, err)
+
+	here.Press("f7", "esc")
+	here.wantMinuted(0, "The door")
+	here.Press("f8", "f4")
+	here.wantMinuted(1, "The door")
+
+	asleep.Press(" sticks.", "enter", "esc")
+	here.wantMinuted(1, "The roof leaks.", "The door", "The door sticks.")
 }
 
 func TestCluster_AsksBeforeReplacingScore(t *testing.T) {

@@ -29,8 +29,8 @@ type Conflict struct {
 // author of b saw.
 //
 // No text is lost. If another device changed the same passage, the version in b
-// is added below it, with an ID from newID. A passage that another device moved
-// to a different section stays there.
+// is added below it, with an ID from newID, unless it only continues that version.
+// A passage that another device moved to a different section stays there.
 //
 // If m already contains every change in b, [meeting.Meeting.Check] rejects the
 // result with [meeting.ErrNoChange].
@@ -42,8 +42,7 @@ func MergeEdit(
 	merged.Orders = withoutEntriesMovedOnOtherDevices(b.Orders, was, now)
 	for _, mine := range b.Entries {
 		theirs := m.Wording(mine.Key)
-		unchanged := slices.Equal(theirs.Lines, base.Wording(mine.Key).Lines)
-		linesAgree := unchanged || len(theirs.Lines) == 0 || slices.Equal(theirs.Lines, mine.Lines)
+		linesAgree := mayReplaceLines(base.Wording(mine.Key).Lines, theirs.Lines, mine.Lines)
 		words := mine.Lines
 		if len(words) == 0 && mine.Fact.Text != "" {
 			words = strings.Split(mine.Fact.Text, "\n")
@@ -63,6 +62,19 @@ func MergeEdit(
 		}
 	}
 	return merged, conflicts
+}
+
+// mayReplaceLines reports whether mine can replace theirs without losing another device's edit. Both are
+// versions of the passage base.
+func mayReplaceLines(base, theirs, mine []string) bool {
+	if len(theirs) == 0 || slices.Equal(theirs, base) || slices.Equal(theirs, mine) {
+		return true
+	}
+
+	// Another device may have recorded "The door" from the draft of a sleeping one, which then finishes the
+	// sentence. If base has that start too, the other device has deleted the rest instead.
+	start := strings.Join(theirs, "\n")
+	return strings.HasPrefix(strings.Join(mine, "\n"), start) && !strings.HasPrefix(strings.Join(base, "\n"), start)
 }
 
 // withoutEntriesMovedOnOtherDevices stops an edit of the minutes from undoing a

@@ -308,6 +308,8 @@ func TestMergeEdit_LosesNothing(t *testing.T) {
 		"same heading":    {state(heading, "theirs"), state(heading, "mine"), 1, "## theirs\nmine\none\n"},
 		"other entries":   {state("decision/d1", "theirs"), state("text/t", "mine"), 0, "Accounts\nmine\ntheirs\n"},
 		"they deleted it": {state("text/t"), state("text/t", "mine"), 0, "Accounts\nmine\nNoted."},
+		"I continued it":  {state("text/t", "one tw"), state("text/t", "one two"), 0, "Accounts\none two\nNoted."},
+		"they cut it":     {state("text/t", "on"), state("text/t", "one two"), 1, "Accounts\non\none two\nNoted."},
 		"I deleted it":    {state("text/t", "theirs"), state("text/t"), 1, "Accounts\ntheirs\nNoted."},
 	} {
 		t.Run(name, func(t *testing.T) {

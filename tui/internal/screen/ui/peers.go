@@ -8,7 +8,7 @@ import (
 // This file has the requests that matter only if several computers share the record.
 
 // AfterRecovering is like [WithContext], but first records the text that other computers were
-// typing when they stopped. [AfterFollowing] does so too.
+// typing when they stopped. [AfterFollowing] does so too, once the meeting has closed.
 type AfterRecovering func(*Context) request.Request
 
 // IsRequest implements [request.Request].

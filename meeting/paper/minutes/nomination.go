@@ -41,7 +41,8 @@ func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry)
 		if under == "" && w.M.StoresPlan() { // until the vote opens
 			under = w.itemAboutElection(meeting.Balloting, t)
 		}
-		if under != item || listedAtVote {
+		isOnlyPrepared := t.IsChoice() && under == "" && w.votes.FirstRound(t) == nil
+		if under != item || listedAtVote || (isOnlyPrepared && !w.isTypedOver(nominationsEntryKey(t))) {
 			continue
 		}
 		source := entrySource{at: cmp.Or(w.nominationTime(t, item), last)}

@@ -376,6 +376,17 @@ func TestChoice_PreparedOptionsAreEditedAsList(t *testing.T) {
 	wantOpenVote(s, meeting.ShowOfHands)
 }
 
+func TestChoice_PreparedOptionsWaitForTheirItem(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.English, "board", "1. Aa", "2. Roof", "3. Bb")
+	s := withOptions(h.Open().SelectItem(1).Choose(text.ChoiceAdd).Press("enter"), "Lark", "Keystone").Press("f4")
+	h = (&storytest.Sitting{T: t, M: s.M()}).Begin(1)
+
+	storytest.WantText(t, storytest.MinutesAsMarkdown(t, h.M), "!Lark")
+	storytest.WantText(t, storytest.MinutesAsMarkdown(t, h.Copy().Record(meeting.Closed{Draft: true}).M), "!Lark")
+	storytest.WantText(t, storytest.MinutesAsMarkdown(t, h.Begin(2).M), "Lark and Keystone")
+}
+
 // storedMeeting opens the record in the given file, which has an event on each line.
 func storedMeeting(t *testing.T, file string) *story.Story {
 	t.Helper()

@@ -138,7 +138,7 @@ func TestTickList_OffersEnterOnlyIfItIsAccepted(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.OpenNominations(3)).Show(ui.NominationsScreen)
 	s.Find("name the winners")
 	wantNoOfferOfEnter(s.Press("space", "space"))
-	s.Want("! Tick at least one")
+	s.Want("! Tick at least one.")
 
 	s.Press("ctrl+a").Want("You can tick at most 2")
 	wantNoOfferOfEnter(s)

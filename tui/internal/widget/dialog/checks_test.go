@@ -52,7 +52,7 @@ func TestChecks_TicksAndSubmits(t *testing.T) {
 	}
 	box, _ := c.View(frame)
 	s := ansi.Strip(box)
-	if !strings.Contains(s, "▸ [ ] biên bản") || !strings.Contains(s, text.ChecksNone[lang.Vietnamese]) {
+	if !strings.Contains(s, "▸ [ ] biên bản") || !strings.Contains(s, text.ChecksNoneInGroup[lang.Vietnamese]) {
 		t.Error(s)
 	}
 	if done, out := press(newChecks(), tea.KeyPressMsg{Code: tea.KeyEscape}); !done || out != nil {

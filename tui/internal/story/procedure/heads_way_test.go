@@ -1,6 +1,7 @@
 package procedure_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -15,6 +16,7 @@ func TestHeads_NeedChoiceIfHeadingDoesNotSayHow(t *testing.T) {
 		s := inVietnamese(h.Copy().Open()).Choose(text.HeadsAnnounce).Press("Vụ Mưa", "enter", "Cục Nắng")
 		s.WantRow("Hình thức", "chưa chọn")
 		s.WantNoEvents(func() { s.Press("f4").WantText(text.HeadsHowMissing) })
+		s.Assert(!strings.Contains(s.LineWith("Chưa chọn hình thức"), "←"), "the refusal names a key of another layout")
 
 		s.Press(key, "f4")
 		if key == "right" {

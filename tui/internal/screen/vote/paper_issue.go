@@ -59,8 +59,9 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	}
 	submit := func(a startAnswers) (request.Request, error) { return a.issue(c, r) }
 	form := ui.QuestionForm(c.Explain, c.T(text.IssueEdit.Label), questions, startAnswers{}, submit)
-	return form.WithCommand(exportKey, text.BallotsPrint).WithHandover(exportKey, func([]string) request.Request {
-		return request.Batch{reopen(form), ui.ExportBallotPaper{Vote: cmp.Or(r.Election, r.ID)}}
+	vote := cmp.Or(r.Election, r.ID)
+	return withBallotExport(c, form, vote, func([]string) request.Request {
+		return request.Batch{reopen(form), ui.ExportBallotPaper{Vote: vote}}
 	})
 }
 

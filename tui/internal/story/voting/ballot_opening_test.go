@@ -125,6 +125,16 @@ func TestStartForm_StripShowsPapersBeforeTheyAreAccepted(t *testing.T) {
 	s.Answer(text.WrittenLabel, "1").WantStrip("phát 5 phiếu")
 }
 
+func TestStartForm_OffersExportOnlyForPublicBallot(t *testing.T) {
+	const offer = "F7 xuất phiếu bầu"
+	story.Open(t, story.Nominated(5, 5, 3)).Press("f4").Want(offer)
+
+	hidden := meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}
+	s := story.Open(t, append(story.Nominated(5, 5, 3), hidden)).Press("f4")
+	s.WantRow("Số phiếu phát ra", "5")
+	s.WantNot(offer)
+}
+
 func TestStartForm_ExportForRunOffIssuesNoPapers(t *testing.T) {
 	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter").Declare()
 	s.Press("enter", "enter").WantRow("Số phiếu phát ra", "5")

@@ -135,3 +135,16 @@ func TestDoubtfulVote_NeedsAnswerAndAcceptsOffice(t *testing.T) {
 	last := m.Elections[len(m.Elections)-1]
 	s.Assert(last.Name == office && !last.IsAward() && itemsInDoubt(m) == nil, "the plan is %+v", m.Plan())
 }
+
+func TestDoubtfulVote_HidesHeadingPastedUnderConfidentialItem(t *testing.T) {
+	t.Parallel()
+	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. Khai mạc", "2. Công tác cán bộ")
+	s := h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true}).Open()
+	s.Backend.Settings["one-screen"] = []byte("on")
+	s.Restart()
+
+	s.Show(ui.AgendaScreen).SelectItem(0)
+	s.Paste("1. Khai mạc\n2. Công tác cán bộ\n2.1. Bình xét zqx đề nghị Chủ tịch UBND tỉnh tặng Bằng khen\n3. Bế mạc")
+	storytest.PressWatched(s, "end up up shift+f5 f9")
+	s.Press("ctrl+r").Want("zqx")
+}

@@ -68,8 +68,7 @@ func TestMinutesEdited_IsOutsideUndoStack(t *testing.T) {
 // edit changes nothing else.
 func TestMinutesEdited_IsIndependentOfOtherEvents(t *testing.T) {
 	t.Parallel()
-	kinds := slices.DeleteFunc(Kinds(), isCreated)
-	kinds = slices.DeleteFunc(kinds, func(k string) bool { // these change facts
+	kinds := slices.DeleteFunc(randomKinds(), func(k string) bool { // these change facts
 		return k == "carried-revised/1" || k == "minutes-edited/2" || k == "minutes-edited/3"
 	})
 	kinds = append(kinds, slices.Repeat([]string{"minutes-edited/1", "undone/1", "redone/1"}, 30)...)

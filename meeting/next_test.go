@@ -231,7 +231,7 @@ func TestNextMeeting_RepresentativeOfElectedMemberChairs(t *testing.T) {
 // TestNextMeeting_WorksForAnyMeeting checks that the next meeting can always be set
 // up, with the same members and open actions, and no votes.
 func TestNextMeeting_WorksForAnyMeeting(t *testing.T) {
-	kinds := slices.DeleteFunc(Kinds(), func(k string) bool { return isCreated(k) })
+	kinds := randomKinds()
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGenerator(t)
 		for range 30 {
@@ -596,7 +596,7 @@ func TestAdvanceMonth(t *testing.T) {
 }
 
 func TestCopy_WorksForAnyMeeting(t *testing.T) {
-	kinds := slices.DeleteFunc(Kinds(), isCreated)
+	kinds := randomKinds()
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGenerator(t)
 		for range 30 {

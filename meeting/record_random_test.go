@@ -807,7 +807,7 @@ func TestRound_InvariantsUnderRandomEvents(t *testing.T) {
 		"title-changed/1", "units-marked/1", "nominations-closed/1", "undone/1", "redone/1", "retimed/1",
 		"round-settled/1", "round-settled/1",
 	}
-	for _, k := range Kinds() {
+	for _, k := range randomKinds() {
 		for _, of := range []string{
 			"round-", "paper", "totals-", "recount-", "difference-", "vote-", "answer-", "consensus-", "motion-",
 			"casting-", "unopposed-", "poll-", "card-", "rest-", "interested-",

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -67,25 +68,27 @@ func (d generator) tryRandomEvent(kinds []string) (Body, error) {
 	return b, err
 }
 
-func isCreated(kind string) bool { return strings.HasPrefix(kind, "created/") }
+// randomKinds returns the event types that randomBodies can draw, in order. If a type lacks its
+// entry, only TestRandomBodies_CoverEveryKind fails.
+func randomKinds() []string { return slices.Sorted(maps.Keys(randomBodies)) }
 
 // userActionKinds returns the event types that start a user action, except for
 // set-up, undo and redo. An edit of the minutes is not a user action.
 func userActionKinds() []string {
-	return slices.DeleteFunc(Kinds(), func(k string) bool {
+	return slices.DeleteFunc(randomKinds(), func(k string) bool {
 		undoOrRedo := strings.HasPrefix(k, "undone/") || k == "redone/1"
 		isUndoneWithPreviousEvent := slices.Contains([]string{
 			"roster-taken/2", "registered/2", "mentions-carried/1", "events-joined/1", "signed-text-stored/1",
 		}, k)
 		isOutsideUndo := strings.HasPrefix(k, "minutes-edited/") || k == "carried-revised/1" || k == "action-ticked/1"
-		return isCreated(k) || undoOrRedo || isUndoneWithPreviousEvent || isOutsideUndo
+		return undoOrRedo || isUndoneWithPreviousEvent || isOutsideUndo
 	})
 }
 
 func TestRandomBodies_CoverEveryKind(t *testing.T) {
 	for _, kind := range Kinds() {
-		if randomBodies[kind] == nil && !isCreated(kind) {
-			t.Errorf("randomBodies has no entry for %s", kind)
+		if randomBodies[kind] == nil && !strings.HasPrefix(kind, "created/") {
+			t.Errorf("add randomBodies[%q] in record_random_test.go: a function that returns a random payload", kind)
 		}
 	}
 }
@@ -96,7 +99,7 @@ func TestRandomBodies_CoverEveryKind(t *testing.T) {
 // recorded payload may be modified.
 func TestMeeting_StaysConsistentUnderRandomEvents(t *testing.T) {
 	t.Parallel()
-	kinds := slices.DeleteFunc(Kinds(), func(k string) bool { return isCreated(k) })
+	kinds := randomKinds()
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGenerator(t)
 		for range 40 {
@@ -178,7 +181,7 @@ func TestUndo_AllThenRedoAll(t *testing.T) {
 }
 
 func TestContinue_MatchesDecidingOneByOne(t *testing.T) {
-	kinds := slices.DeleteFunc(Kinds(), func(k string) bool { return isCreated(k) })
+	kinds := randomKinds()
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGenerator(t)
 		held, at := slices.Clone(d.r.events), d.r.now
@@ -215,7 +218,7 @@ var BuildPapers func(*Meeting)
 // replay.
 func TestCheckReplay_AcceptedEventsAreSafe(t *testing.T) {
 	t.Parallel()
-	all := slices.DeleteFunc(Kinds(), isCreated)
+	all := randomKinds()
 	votes := slices.DeleteFunc(slices.Clone(all), func(kind string) bool {
 		b, _ := decoders[kind]([]byte("{}"))
 		_, ok := b.(replayChecker)

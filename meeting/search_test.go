@@ -2,7 +2,6 @@ package meeting
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -149,7 +148,7 @@ func TestFind_ReturnsExpectedFindings(t *testing.T) {
 // TestFind_FindsEveryFindingByItsWords searches for each finding's words and
 // year, without diacritics and in reverse order.
 func TestFind_FindsEveryFindingByItsWords(t *testing.T) {
-	kinds := slices.Sorted(maps.Keys(randomBodies))
+	kinds := randomKinds()
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGeneratorAt(t, []string{
 			"planned", "item", "closed", "opened", "entered", "decided", "tied", "settled", "voided", "hands",

@@ -72,9 +72,11 @@ func mayReplaceLines(base, theirs, mine []string) bool {
 	}
 
 	// Another device may have recorded "The door" from the draft of a sleeping one, which then finishes the
-	// sentence. If base has that start too, the other device has deleted the rest instead.
-	start := strings.Join(theirs, "\n")
-	return strings.HasPrefix(strings.Join(mine, "\n"), start) && !strings.HasPrefix(strings.Join(base, "\n"), start)
+	// sentence. If theirs has changed any words of base, it may be a correction, such as "20" beside "200".
+	continues := func(longer, start []string) bool {
+		return strings.HasPrefix(strings.Join(longer, "\n"), strings.Join(start, "\n"))
+	}
+	return continues(mine, theirs) && continues(theirs, base)
 }
 
 // withoutEntriesMovedOnOtherDevices stops an edit of the minutes from undoing a

@@ -310,6 +310,7 @@ func TestMergeEdit_LosesNothing(t *testing.T) {
 		"they deleted it": {state("text/t"), state("text/t", "mine"), 0, "Accounts\nmine\nNoted."},
 		"I continued it":  {state("text/t", "one tw"), state("text/t", "one two"), 0, "Accounts\none two\nNoted."},
 		"they cut it":     {state("text/t", "on"), state("text/t", "one two"), 1, "Accounts\non\none two\nNoted."},
+		"both changed it": {state("text/t", "20"), state("text/t", "200"), 1, "Accounts\n20\n200\nNoted."},
 		"I deleted it":    {state("text/t", "theirs"), state("text/t"), 1, "Accounts\ntheirs\nNoted."},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -16,10 +16,11 @@ import (
 // again if the meeting has changed meanwhile, because the result could overwrite that change.
 func (a *App) calculate(r ui.Calculate) tea.Cmd {
 	c, answered, isClicked := a.detachedContext(), a.dialogs.Answered(), a.mouse.clicked
-	head := a.ledger.M.Head().Hash
+	head, rehearsal := a.ledger.M.Head().Hash, a.rehearsal
 
 	finish := func(result request.Request) tea.Cmd {
-		if a.ledger.M == nil || a.ledger.ID != c.MeetingID {
+		// Input stops waiting after a time, so the secretary may have left. A rehearsal has the meeting's ID.
+		if a.ledger.M == nil || a.ledger.ID != c.MeetingID || a.rehearsal != rehearsal {
 			return nil
 		}
 		if a.ledger.M.Head().Hash != head || a.hasUnsavedMinutes() {
@@ -46,7 +47,7 @@ func (a *App) detachedContext() *ui.Context {
 	c := a.screenContext()
 	m, drafts := c.Meeting.AsOf(c.Meeting.Head().Seq), maps.Clone(a.ledger.Drafts)
 	return &ui.Context{
-		Frame: c.Frame, Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
+		Frame: c.ForMeeting(m), Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
 		NewID:   c.NewID,
 		Draft:   func(key string) string { return drafts[key] },
 		Entries: sync.OnceValue(func() []paper.Section { return workspace.SectionsOf(m) }),

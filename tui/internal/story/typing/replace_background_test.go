@@ -2,12 +2,16 @@ package typing_test
 
 import (
 	"testing"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/desk/home"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
 )
 
 func TestReplaceAll_KeysWaitWhileFooterShowsWork(t *testing.T) {
@@ -58,4 +62,33 @@ func TestSigning_StoresEditThatArrivesMeanwhile(t *testing.T) {
 
 	a.Assert(!a.M().Signing.IsZero(), "the minutes are not signed")
 	a.WantMinutes("Ghi muộn")
+}
+
+func TestSigning_LateResultOfRehearsalIsDropped(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(storytest.AtReport(), meeting.Closed{Draft: true})).WithTimers()
+	s.Choose(text.RehearseName).Press("f8")
+
+	s.HoldCommands()
+	s.Press("ctrl+y").WantText(text.Calculating)
+	s.AllowNewCommands()
+	s.Pause(10 * time.Second) // input stops waiting
+	s.Choose(text.RehearseEnd).Send(home.OpenMeeting{ID: story.MeetingID})
+	s.Want("chưa ký")
+	s.ReleaseCommands()
+
+	s.Assert(s.M().Signing.IsZero(), "the real minutes are signed")
+}
+
+func TestCalculate_FrameReadsCopyOfMeeting(t *testing.T) {
+	t.Parallel()
+	var got *ui.Context
+	story.Open(t, storytest.AtReport()).Send(ui.Calculate(func(c *ui.Context) request.Request {
+		got = c
+		return nil
+	}))
+
+	if got.Frame != got.Frame.ForMeeting(got.Meeting) {
+		t.Error("the frame formats times from the open meeting, which the event loop modifies")
+	}
 }

@@ -51,6 +51,7 @@ func endsWithAddress(s string) bool {
 	return addressPattern().MatchString(s[strings.LastIndexAny(s, " \t\n\f\r")+1:])
 }
 
+// addressPattern matches a word that is a web or email address.
 var addressPattern = lazy.Regexp(`^(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
 
 // finishedTextPattern matches text whose last sentence has ended, possibly

@@ -19,6 +19,7 @@ type planner struct {
 	buffer *editor.Buffer // has the saved minutes; it is not the editor's, because planning runs in the background
 }
 
+// newPlanner returns a planner for r, with a buffer of its own.
 func newPlanner(c *ui.Context, r replacement) planner {
 	e := New(nil, nil)
 	e.loadBuffer(c)

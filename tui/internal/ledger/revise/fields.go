@@ -38,6 +38,7 @@ func visitValues(v reflect.Value, field meeting.Field, visit func(field meeting.
 	}
 }
 
+// A structField is the position of a field in its struct, and its key in an event payload.
 type structField struct {
 	index int
 	key   meeting.Field

@@ -394,6 +394,9 @@ func (s *session) declareResult(args []string) {
 	s.require(v.result.lot == nil, rightResults, "the count goes on without a lot among %q", v.result.lot)
 	s.checkInstructionsObeyed(v)
 	s.giveCastingVote(v)
+	if s.controls().Buttons()[0].Description == text.ShareOfOpposed { // keep the rule
+		s.pressToRecord("ctrl+u", meeting.MajorityChosen{})
+	}
 	s.pressToRecord(s.controls().Buttons()[0].Name, meeting.RoundDeclared{})
 	s.conclude(v)
 	if v.election != nil && s.chance(50) {

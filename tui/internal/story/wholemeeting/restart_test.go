@@ -108,6 +108,11 @@ func (b baseline) killAt(t *testing.T, p point, end int) {
 		if p.isClosing && s.App.Controls().Dialog() == nil { // a restart does not ask this again
 			s.Program.Press("f8")
 		}
+		if strings.HasSuffix(b.steps[p.next-1].where, "line chon doan") && s.App.Controls().Dialog() == nil {
+			s.Program.Press("f7") // it leads to a guarded question
+			s.Program.Type("chon doan")
+			s.Program.Press("enter")
+		}
 		if b.isAtGuardedQuestion(p) && s.App.Controls().Dialog() == nil { // nor does it repeat a guarded question
 			s.Program.Press("f4")
 		}

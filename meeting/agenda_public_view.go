@@ -86,6 +86,7 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v.storedPlan = filter(m.storedPlan, func(b PlanRow) bool {
 		return !s.ids[b.Election] && (b.Offer == "" || !s.HasItem(b.Item))
 	})
+	v.defaultMarks = filter(m.defaultMarks, func(b DefaultsMarked) bool { return !s.ids[b.Of] })
 	v.explanations, v.signed.Confidential = nil, nil
 	v.Ceremony = Ceremony{} // it may be meant for a confidential item
 	v.closedSessions = maps.Clone(s.m.closedSessions)

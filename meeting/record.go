@@ -41,10 +41,11 @@ type Meeting struct {
 
 	// The set-up.
 	Info                Info
-	Phrases             phrase.Set    // the organisation's own wording for documents
-	HouseStyle          HouseStyle    // the organisation's choices about the form of documents
-	ClusterHeads        *ClusterHeads // this year's heads; nil if unknown
-	hasExplicitDefaults bool          // see DefaultsMarked.Explicit
+	Phrases             phrase.Set       // the organisation's own wording for documents
+	HouseStyle          HouseStyle       // the organisation's choices about the form of documents
+	ClusterHeads        *ClusterHeads    // this year's heads; nil if unknown
+	hasExplicitDefaults bool             // see DefaultsMarked.Explicit
+	defaultMarks        []DefaultsMarked // those in force, oldest first
 
 	// People and their attendance.
 	Units         []*Unit

@@ -157,20 +157,33 @@ func (m *Meeting) dependsOnDefault(d Default) bool {
 // default d of a member, a vote or the whole meeting. A mark lapses when the value is
 // entered again.
 func (m *Meeting) markedFooting(d Default, of ID) Footing {
-	for i := len(m.history.done) - 1; i >= 0; i-- {
-		body := m.history.done[i].Body
-		marks, isMark := body.(DefaultsMarked)
+	for _, marks := range slices.Backward(m.defaultMarks) {
 		switch {
-		case of != "" && d.isEnteredBy(body, of):
+		case marks.Of != of || !marks.marks(d):
+		case of != "" && m.isEnteredSinceMark(d, of):
 			return TakenAsGiven
-		case !isMark || marks.Of != of:
 		case slices.Contains(marks.Confirmed, d):
 			return Confirmed
-		case slices.Contains(marks.Proposed, d):
+		default:
 			return OnlyProposed
 		}
 	}
 	return TakenAsGiven
+}
+
+// isEnteredSinceMark reports whether a value for the default d of a member or vote was entered after
+// its last mark.
+func (m *Meeting) isEnteredSinceMark(d Default, of ID) bool {
+	for i := len(m.history.done) - 1; i >= 0; i-- {
+		body := m.history.done[i].Body
+		if marks, ok := body.(DefaultsMarked); ok && marks.Of == of && marks.marks(d) {
+			return false
+		}
+		if d.isEnteredBy(body, of) {
+			return true
+		}
+	}
+	return false
 }
 
 // isEnteredBy reports whether the event b gives a value for the default d of the
@@ -234,6 +247,7 @@ func (b DefaultsMarked) check(m *Meeting, _ time.Time) error {
 // apply stores no footing, because Footing reads the events in force.
 func (b DefaultsMarked) apply(m *Meeting, _ Event) {
 	m.hasExplicitDefaults = m.hasExplicitDefaults || b.Explicit
+	m.defaultMarks = append(m.defaultMarks, b)
 	if r := m.Round(b.Of); r != nil && b.marks(DefaultAbstentions) {
 		r.AbstentionsUnstated = !slices.Contains(b.Confirmed, DefaultAbstentions)
 	}

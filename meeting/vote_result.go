@@ -47,15 +47,32 @@ func (m *Meeting) Wins(t *Election) (wins []Win) {
 		for _, d := range r.Declined {
 			wins = slices.DeleteFunc(wins, func(w Win) bool { return w.ID == d.By.ID })
 		}
-		for _, winner := range r.Winners() {
+
+		winners := r.Winners()
+		wins = slices.Grow(wins, len(winners))
+		candidates := indexFirst(r.Candidates, func(c Candidate) string { return c.Name })
+		results := indexFirst(r.Verdict.Names, func(n tally.NameResult) string { return n.Name })
+		for _, winner := range winners {
 			w := Win{Round: r, Settled: r.Settlement != nil && slices.Contains(r.Settlement.Names, winner)}
-			w.Candidate = cmp.Or(findFunc(r.Candidates, func(c Candidate) bool { return c.Name == winner }),
-				Candidate{Name: winner})
-			w.Result = findFunc(r.Verdict.Names, func(n tally.NameResult) bool { return n.Name == winner })
+			w.Candidate, w.Result = cmp.Or(candidates(winner), Candidate{Name: winner}), results(winner)
 			wins = append(wins, w)
 		}
 	}
 	return wins
+}
+
+// indexFirst returns a function that finds the first element of list with a given key, or else the zero value.
+func indexFirst[T any](list []T, keyOf func(T) string) func(key string) T {
+	index := make(map[string]int, len(list))
+	for i, x := range slices.Backward(list) {
+		index[keyOf(x)] = i
+	}
+	return func(key string) (found T) {
+		if i, ok := index[key]; ok {
+			return list[i]
+		}
+		return found
+	}
 }
 
 // Winners returns the candidates elected so far in all rounds of t. Within a

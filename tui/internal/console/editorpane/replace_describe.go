@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor/worddiff"
@@ -42,12 +43,28 @@ func (p *plan) attachNotes() {
 		return
 	}
 
-	alone := planner{p.c, p.replacement, p.buffer}.plansOfSingleChanges(p.offers, addsNotes)
+	voted := wordsOfVotes(p.c.Meeting)
+	suspects := slices.DeleteFunc(slices.Clone(p.offers), func(o offer) bool {
+		return o.group == text.ReplaceNames && !strings.Contains(voted, o.was)
+	})
+	alone := planner{p.c, p.replacement, p.buffer}.plansOfSingleChanges(suspects, addsNotes)
 	for i, o := range p.offers {
 		if only := alone[o.change]; only != nil {
 			p.offers[i].notes = only.addedNotes()
 		}
 	}
+}
+
+// wordsOfVotes returns the motions, elections and candidates of m, one to a line.
+func wordsOfVotes(m *meeting.Meeting) string {
+	var lines []string
+	for _, t := range m.Elections {
+		lines = append(lines, t.Name, t.Official)
+	}
+	for _, r := range m.Rounds {
+		lines = append(append(lines, r.Subject), meeting.Names(r.Candidates)...)
+	}
+	return strings.Join(lines, "\n")
 }
 
 // excerpts returns each change in e between its neighbouring words, as in "for [500 → 550] pounds".

@@ -12,8 +12,9 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// calculate runs r in the background, and then handles its result as if r had run at once. It runs r
-// again if the meeting has changed meanwhile, because the result could overwrite that change.
+// calculate runs r in the background, and then handles its result as if r had run at once. If the meeting
+// has changed meanwhile, the result could overwrite that change. It then runs r again in the event loop, so
+// that tellers who keep entering ballot papers cannot delay it for ever.
 func (a *App) calculate(r ui.Calculate) tea.Cmd {
 	c, answered, isClicked := a.detachedContext(), a.dialogs.Answered(), a.mouse.clicked
 	head, rehearsal := a.ledger.M.Head().Hash, a.rehearsal
@@ -24,7 +25,7 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 			return nil
 		}
 		if a.ledger.M.Head().Hash != head || a.hasUnsavedMinutes() {
-			result = a.minutes.Save(a.screenContext(), r)
+			result = a.minutes.Save(a.screenContext(), ui.WithContext(r))
 		}
 
 		a.mouse.clicked = isClicked

@@ -8,58 +8,62 @@ import (
 
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/widget/dialog"
 )
 
 // A longInput is a task whose cost depends on what is typed, so that a generic answer does not time it.
 // What it types grows with the meeting.
 type longInput struct {
 	name   string
+	states []string // those of meetingStates in which it is possible
 	screen int
 	give   func(*timedWalker, *generator)
 }
 
+var editableStates = []string{"running", "counting", "closed"}
+
 var longInputs = []longInput{
-	{"(replace a common word)", ui.MinutesScreen, func(w *timedWalker, g *generator) {
+	{"(replace a common word)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.replaceAll(g.commonWord, "xyz")
 	}},
-	{"(replace a common name)", ui.MinutesScreen, func(w *timedWalker, g *generator) {
+	{"(replace a common name)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.replaceAll(strings.Fields(g.setup.Units[0].Name)[0], "Xyz")
 	}},
-	{"(replace a term)", ui.MinutesScreen, func(w *timedWalker, g *generator) {
+	{"(replace a term)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.replaceAll(g.term, "Forum")
 	}},
-	{"(paste a report)", ui.MinutesScreen, func(w *timedWalker, g *generator) {
+	{"(paste a report)", append(editableStates, "mirrored"), ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.write("An ")
 		w.pasteLines(g.size.words/200, func(int) string { return g.paragraph() })
 	}},
-	{"(paste an agenda)", ui.AgendaScreen, func(w *timedWalker, g *generator) {
+	{"(paste an agenda)", []string{"planned"}, ui.AgendaScreen, func(w *timedWalker, g *generator) {
 		w.pasteLines(g.size.items*4, func(i int) string {
 			return fmt.Sprintf("%d. %s (%s)", i+1, name.Capitalise(g.phrase(6)), g.anyMember().Name)
 		})
-		w.press("down", "down", "up")
+		w.moveInDialog()
 	}},
-	{"(paste members)", ui.AttendanceScreen, func(w *timedWalker, g *generator) {
+	{"(paste members)", []string{"planned"}, ui.AttendanceScreen, func(w *timedWalker, g *generator) {
 		w.write("+")
-		if w.dialog() == nil { // in a running meeting, Enter ends the line
-			w.press("enter")
-		}
-		if _, isForm := w.dialog().(*dialog.Form); isForm {
-			w.pasteLines(g.size.members, func(i int) string { return g.setup.Units[i].Name + " Xyz" })
-			w.press("down", "down", "up")
-		}
+		w.pasteLines(g.size.members, func(i int) string { return g.setup.Units[i].Name + " Xyz" })
+		w.moveInDialog()
 	}},
-	{"(type a full ballot paper)", ui.VoteScreen, func(w *timedWalker, g *generator) {
+	{"(type a full paper)", []string{"counting", "mirrored"}, ui.VoteScreen, func(w *timedWalker, g *generator) {
+		events := len(w.events())
 		for i := range g.size.seats() {
 			w.write(fmt.Sprint(i+1, " "))
 		}
 		w.press("enter")
+		if len(w.events()) == events {
+			w.stop("the ballot paper is not recorded")
+		}
 	}},
-	{"(find)", ui.MinutesScreen, func(w *timedWalker, g *generator) {
-		w.press("ctrl+f")
-		w.write(g.commonWord)
-		w.press("enter", "enter", "esc")
-	}},
+}
+
+// moveInDialog moves the cursor of the dialog that a long input must have opened.
+func (w *timedWalker) moveInDialog() {
+	if w.dialog() == nil {
+		w.stop(w.doing + " opens no dialog")
+	}
+	w.press("down", "down", "up")
 }
 
 // replaceAll opens the preview of Replace all, and moves in it.
@@ -68,7 +72,8 @@ func (w *timedWalker) replaceAll(old, with string) {
 	w.write(old)
 	w.press("ctrl+r")
 	w.write(with)
-	w.press("ctrl+a", "down", "up")
+	w.press("ctrl+a")
+	w.moveInDialog()
 }
 
 // pasteLines pastes n lines, which the given function makes.

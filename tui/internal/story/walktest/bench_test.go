@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"path"
 	"regexp"
 	"runtime"
 	"runtime/pprof"
@@ -16,6 +17,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -34,7 +36,8 @@ var (
 // steps of the congress, one for each command.
 //
 // A step is one key. Its time is the processor time of Update and View, for the key and for each message
-// that follows from it. Background commands do not count. The target is 100 ms.
+// that follows from it. The target is 100 ms. Background commands do not count, although later keys
+// may wait for them, so the longest are printed apart. The backend writes no files.
 //
 // To time one language and state, use a pattern such as -bench EveryCommand/en/closed. In a
 // profile, the label "command" marks the timed work; see the -tagfocus flag of go tool pprof.
@@ -63,7 +66,11 @@ func BenchmarkEveryCommand(b *testing.B) {
 			}
 		})
 	}
-	printSlowest(steps)
+
+	isKey := func(s comparedStep) bool { return s.key != inBackground }
+	isBackground := func(s comparedStep) bool { return !isKey(s) }
+	printSlowest(slices.DeleteFunc(slices.Clone(steps), isBackground), *slowestCount)
+	printSlowest(slices.DeleteFunc(steps, isKey), *slowestCount/2)
 }
 
 // A timedStep identifies the presses of one key during one command. All characters count as one key.
@@ -87,20 +94,21 @@ func compareMeetings(b *testing.B, sc scenario, usual, congress preparedMeeting)
 		steps = append(steps, comparedStep{step, sc.name, inUsual[step], took})
 	}
 	b.ReportMetric(float64(len(steps)), "steps")
+	maps.DeleteFunc(inCongress, func(s timedStep, _ time.Duration) bool { return s.key == inBackground })
 	b.ReportMetric(milliseconds(slices.Max(slices.Collect(maps.Values(inCongress)))), "ms/slowest-step")
 	return steps
 }
 
 func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }
 
-// printSlowest prints the slowest step of each of the slowest commands.
-func printSlowest(steps []comparedStep) {
+// printSlowest prints the slowest step of each of the n slowest commands.
+func printSlowest(steps []comparedStep, n int) {
 	slices.SortFunc(steps, func(a, b comparedStep) int { return cmp.Compare(b.congress, a.congress) })
-	fmt.Printf("%11s %10s %6s  %-11s  %s\n", "congress", "usual", "growth", "meeting", "command: key")
+	fmt.Printf("%11s %10s %6s  %-11s  %s\n", "larger", "smaller", "growth", "meeting", "command: key")
 
 	isPrinted := map[string]bool{}
 	for _, s := range steps {
-		if isPrinted[s.command] || len(isPrinted) == *slowestCount {
+		if isPrinted[s.command] || len(isPrinted) == n {
 			continue
 		}
 		isPrinted[s.command] = true
@@ -123,6 +131,27 @@ type stopwatch struct {
 	longest map[timedStep]time.Duration
 }
 
+// inBackground stands for the key in a step that times a background command.
+const inBackground = "in the background"
+
+// timed returns a command that runs cmd, and notes its time and that of any commands in its result.
+func (s *stopwatch) timed(cmd tea.Cmd) tea.Cmd {
+	if cmd == nil {
+		return nil
+	}
+
+	step := timedStep{s.step.command, inBackground}
+	return func() tea.Msg {
+		start := threadTime()
+		msg := cmd()
+		s.longest[step] = max(s.longest[step], threadTime()-start)
+		if batch, ok := msg.(tea.BatchMsg); ok {
+			return tea.BatchMsg(slice.Map(batch, s.timed))
+		}
+		return msg
+	}
+}
+
 func (s *stopwatch) View() tea.View { return s.view }
 
 func (s *stopwatch) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
@@ -143,7 +172,7 @@ func (s *stopwatch) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
 		s.elapsed += threadTime() - start
 	})
 	s.longest[s.step] = max(s.longest[s.step], s.elapsed)
-	return s, cmd
+	return s, s.timed(cmd)
 }
 
 // A timedWalker gives commands in a prepared meeting. A restart replays the record, so it restarts
@@ -171,7 +200,7 @@ func timeCommands(b *testing.B, sc scenario, prepared preparedMeeting) map[timed
 		}
 	}
 	for _, in := range longInputs {
-		if isWanted(in.name) {
+		if isWanted(in.name) && slices.Contains(in.states, path.Base(sc.name)) {
 			w.timeTask(in.screen+1, in.name, func() { in.give(w, prepared.source) })
 			w.restart()
 		}

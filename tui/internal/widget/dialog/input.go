@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"slices"
 	"strings"
 
 	"charm.land/bubbles/v2/textarea"
@@ -11,6 +12,7 @@ import (
 
 	"thuky/meeting/name"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // An input edits one value, either on one line or in a text area with word
@@ -113,6 +115,19 @@ type areaInput struct {
 	m         textarea.Model
 	minHeight int
 	table     bool // see Field.Tabular
+
+	derived areaResults // every change to m resets it
+}
+
+// areaResults holds the value and the picture of a text area. Each takes a pass over all its lines, which
+// may be a list of 500 members, and a frame asks for both several times.
+type areaResults struct {
+	value string // empty if it is not known
+
+	width  int
+	theme  *theme.Theme // nil if nothing has been drawn
+	lines  []string
+	cursor *tea.Cursor
 }
 
 func newAreaInput(value string, height int, table bool) *areaInput {
@@ -124,11 +139,12 @@ func newAreaInput(value string, height int, table bool) *areaInput {
 	m.SetWidth(60)
 	m.SetValue(value)
 	m.MoveToEnd()
-	return &areaInput{m, height, table}
+	return &areaInput{m: m, minHeight: height, table: table}
 }
 
 func (in *areaInput) update(msg tea.Msg) {
 	defer restoreOnPanic(in, in.state())
+	in.derived = areaResults{}
 	if p, ok := msg.(tea.PasteMsg); ok {
 		content := cleanPaste(p.Content)
 		if in.table {
@@ -160,6 +176,7 @@ func (in *areaInput) atEdge(by int) bool {
 func (in *areaInput) state() inputState { return inputState{in.m.Value(), in.m.Line(), in.m.Column()} }
 
 func (in *areaInput) restore(m inputState) {
+	in.derived = areaResults{}
 	in.m.SetValue(m.value)
 	in.m.MoveToBegin()
 	for in.m.Line() < m.row {
@@ -168,11 +185,23 @@ func (in *areaInput) restore(m inputState) {
 	in.m.SetCursorColumn(m.col)
 }
 
-func (in *areaInput) value() string     { return strings.TrimSpace(name.NormalizeText(in.m.Value())) }
-func (in *areaInput) setValue(s string) { in.m.SetValue(s); in.m.MoveToEnd() }
-func (in *areaInput) height() int       { return in.minHeight }
+func (in *areaInput) value() string {
+	if in.derived.value == "" {
+		in.derived.value = strings.TrimSpace(name.NormalizeText(in.m.Value()))
+	}
+	return in.derived.value
+}
+
+func (in *areaInput) setValue(s string) {
+	in.derived = areaResults{}
+	in.m.SetValue(s)
+	in.m.MoveToEnd()
+}
+
+func (in *areaInput) height() int { return in.minHeight }
 
 func (in *areaInput) setFocus(on bool) {
+	in.derived = areaResults{}
 	if on {
 		in.m.Focus()
 	} else {
@@ -183,11 +212,25 @@ func (in *areaInput) setFocus(on bool) {
 // resize fits the text area to f. Up and Down move by wrapped lines, so the
 // size must be set before they are handled.
 func (in *areaInput) resize(f widget.Frame) {
+	in.derived.theme = nil
 	in.m.SetWidth(max(1, f.W))
 	in.m.SetHeight(max(in.minHeight, min(maxAutoHeight, in.m.LineCount())))
 }
 
 func (in *areaInput) view(f widget.Frame) ([]string, *tea.Cursor) {
+	d := &in.derived
+	if d.width != f.W || d.theme != f.Theme {
+		d.lines, d.cursor = in.draw(f)
+		d.width, d.theme = f.W, f.Theme
+	}
+
+	if d.cursor == nil {
+		return slices.Clone(d.lines), nil
+	}
+	return slices.Clone(d.lines), new(*d.cursor)
+}
+
+func (in *areaInput) draw(f widget.Frame) ([]string, *tea.Cursor) {
 	in.resize(f)
 	s := in.m.Styles()
 	s.Focused.Text, s.Blurred.Text = *f.Theme.Strong.Style, *f.Theme.Text.Style
@@ -195,7 +238,15 @@ func (in *areaInput) view(f widget.Frame) ([]string, *tea.Cursor) {
 	s.Blurred.CursorLine, s.Blurred.Base = *f.Theme.Text.Style, *f.Theme.Text.Style
 	s.Focused.EndOfBuffer, s.Blurred.EndOfBuffer = *f.Theme.Dim.Style, *f.Theme.Dim.Style
 	in.m.SetStyles(s)
-	lines, cursor := strings.Split(in.m.View(), "\n"), in.m.Cursor()
+
+	// The area can scroll only over lines that it has drawn.
+	picture, offset := in.m.View(), in.m.ScrollYOffset()
+	in.resize(f)
+	if in.m.ScrollYOffset() != offset {
+		picture = in.m.View()
+	}
+
+	lines, cursor := strings.Split(picture, "\n"), in.m.Cursor()
 	return withoutUnusedLines(lines, cursor), cursor
 }
 

@@ -2,6 +2,8 @@ package dialog
 
 import (
 	"math/rand/v2"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +13,8 @@ import (
 
 	"thuky/meeting/name"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // keyPresses returns one key press for each rune of s, as a terminal sends
@@ -326,4 +330,39 @@ func TestInput_RandomKeysNeverPanic(t *testing.T) {
 			in.view(frame)
 		}
 	}
+}
+
+func TestAreaInput_NeverShowsStaleText(t *testing.T) {
+	dark, light := theme.New(theme.Dark, true, theme.TrueColour), theme.New(theme.Light, false, theme.TrueColour)
+	frames := []widget.Frame{{W: 30, Theme: dark}, {W: 12, Theme: dark}, {W: 30, Theme: light}}
+	list := strings.Repeat("Ann Alder of the north ward\n", 12)
+	changes := []func(*areaInput){
+		func(*areaInput) {},
+		func(in *areaInput) { in.update(tea.KeyPressMsg{Code: 'a', Text: "a"}) },
+		func(in *areaInput) { in.update(backspace) },
+		func(in *areaInput) { in.update(tea.KeyPressMsg{Code: tea.KeyUp}) },
+		func(in *areaInput) { in.update(tea.PasteMsg{Content: list}) },
+		func(in *areaInput) { in.setValue(list) },
+		func(in *areaInput) { in.restore(inputState{value: "Ben Birch", col: 3}) },
+		func(in *areaInput) { in.setFocus(!in.m.Focused()) },
+		func(in *areaInput) { in.resize(frames[1]) },
+	}
+
+	rapid.Check(t, func(t *rapid.T) {
+		in := newAreaInput("", 4, false)
+		in.setFocus(true)
+		for range 30 {
+			rapid.SampledFrom(changes).Draw(t, "change")(in)
+			f := rapid.SampledFrom(frames).Draw(t, "frame")
+			value := in.value()
+			lines, cursor := in.view(f)
+
+			in.derived = areaResults{}
+			wantLines, wantCursor := in.view(f)
+			if value != in.value() || !slices.Equal(lines, wantLines) || !reflect.DeepEqual(cursor, wantCursor) {
+				t.Fatalf("%q is shown as %q at %v, want %q as %q at %v", value, lines, cursor, in.value(), wantLines,
+					wantCursor)
+			}
+		}
+	})
 }

@@ -303,6 +303,10 @@ func (w *writer) needsConfirmedRemarks() bool {
 // wasSignedWith reports whether the text that was stored at the signing has the given mark.
 func (w *writer) wasSignedWith(mark string) bool {
 	text, _ := w.M.SignedText()
+	if !strings.Contains(strings.Join(text.Public, ""), mark) { // much quicker than decoding
+		return false
+	}
+
 	stored, _ := signedtext.Decode(text.Public) // text that cannot be read has no mark
 	return slices.ContainsFunc(stored, func(d signedtext.Document) bool { return d.Type == mark })
 }

@@ -88,7 +88,7 @@ func TestCalculate_FrameReadsCopyOfMeeting(t *testing.T) {
 		return nil
 	}))
 
-	if got.Frame != got.Frame.ForMeeting(got.Meeting) {
+	if got.Frame != got.ForMeeting(got.Meeting) {
 		t.Error("the frame formats times from the open meeting, which the event loop modifies")
 	}
 }

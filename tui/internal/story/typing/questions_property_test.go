@@ -40,7 +40,7 @@ func withOpenQuestion(t *testing.T, seed uint64) (*story.Story, meeting.Paragrap
 // handover, passed an open question. It returns the number of events that it has now checked.
 func wantNothingPastQuestion(s *story.Story, checked int) int {
 	s.T.Helper()
-	m := storytest.LastMeeting(s)
+	m := s.Backend.Replay(s.T, s.MeetingIDs()[0]) // the keys may also schedule the next meeting
 	wantNone := func(m *meeting.Meeting, doubts questions.Doubts, step string) {
 		open := questions.Open(m, doubts)
 		s.Assert(open == nil, "%s has passed %+v", step, open)

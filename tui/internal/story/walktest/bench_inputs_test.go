@@ -11,7 +11,7 @@ import (
 )
 
 // A longInput is a task whose cost depends on what is typed, so that a generic answer does not time it.
-// What it types grows with the meeting.
+// Its text grows with the meeting.
 type longInput struct {
 	name   string
 	states []string // those of meetingStates in which it is possible

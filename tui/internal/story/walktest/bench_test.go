@@ -31,8 +31,8 @@ var (
 	isDoubled    = flag.Bool("double", false, "compare the congress with one of twice its size")
 )
 
-// BenchmarkEveryCommand gives every command of the menu, types in and answers its dialogs, and undoes it.
-// It also gives the longInputs. It does so in a usual meeting and in a congress, and prints the slowest
+// BenchmarkEveryCommand runs every command of the menu, types in and answers its dialogs, and undoes it.
+// It also runs the longInputs. It does so in a usual meeting and in a congress, and prints the slowest
 // steps of the congress, one for each command.
 //
 // A step is one key. Its time is the processor time of Update and View, for the key and for each message
@@ -292,7 +292,7 @@ func (w *timedWalker) timeTask(tab int, task string, begin func()) {
 	}
 }
 
-// give gives the command of m.
+// give runs the command of m, without answering its dialogs.
 func (w *timedWalker) give(m move) {
 	switch m.command {
 	case typeWords:

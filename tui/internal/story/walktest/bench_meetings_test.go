@@ -23,9 +23,11 @@ var (
 	congressSize = meetingSize{members: 500, candidates: 60, items: 30, words: 20000}
 )
 
-// times returns s with every count multiplied by n.
-func (s meetingSize) times(n int) meetingSize {
-	return meetingSize{s.members * n, s.candidates * n, s.items * n, s.words * n}
+// grownSizes has two meetings with up to four times the input of the congress. The candidates grow
+// apart from the members, because the marks on the ballot papers are their product.
+var grownSizes = map[string]meetingSize{
+	"meeting":    {members: 2000, candidates: 60, items: 120, words: 80000},
+	"candidates": {members: 500, candidates: 240, items: 30, words: 20000},
 }
 
 // seats returns the number of candidates who can win.
@@ -171,7 +173,12 @@ func (g *generator) plan(l lang.Lang) {
 func (g *generator) addPeople() {
 	isTaken := map[string]bool{}
 	for len(g.setup.Units) < g.size.members {
-		parts := g.oneOf(g.nameParts[0]) + " " + g.oneOf(g.nameParts[1]) + " " + g.oneOf(g.nameParts[2])
+		middle := g.oneOf(g.nameParts[1])
+		if len(g.setup.Units) >= congressSize.members { // three parts make too few names
+			middle += " " + g.oneOf(g.nameParts[2])
+		}
+
+		parts := g.oneOf(g.nameParts[0]) + " " + middle + " " + g.oneOf(g.nameParts[2])
 		fullName := strings.Join(strings.Fields(parts), " ")
 		if !isTaken[fullName] {
 			isTaken[fullName] = true

@@ -28,7 +28,7 @@ import (
 var (
 	slowestCount = flag.Int("slowest", 10, "the number of steps that the benchmark prints")
 	onlyCommands = flag.String("commands", "", "time only the commands that match")
-	isDoubled    = flag.Bool("double", false, "compare the congress with one of twice its size")
+	grownPart    = flag.String("grow", "", `compare the congress with four times its "meeting" or "candidates"`)
 )
 
 // BenchmarkEveryCommand runs every command of the menu, types in and answers its dialogs, and undoes it.
@@ -40,12 +40,15 @@ var (
 // may wait for them, so the longest are printed apart. The backend writes no files.
 //
 // To time one language and state, use a pattern such as -bench EveryCommand/en/closed. In a
-// profile, the label "command" marks the timed work; see the -tagfocus flag of go tool pprof.
+// profile, the labels "command", "key" and "size" mark the timed work; see -tagfocus in go tool pprof.
 func BenchmarkEveryCommand(b *testing.B) {
 	useIdleEditor(b)
 	small, large := usualSize, congressSize
-	if *isDoubled {
-		small, large = congressSize, congressSize.times(2)
+	if *grownPart != "" {
+		small, large = congressSize, grownSizes[*grownPart]
+	}
+	if large == (meetingSize{}) {
+		b.Fatalf("-grow cannot be %q", *grownPart)
 	}
 
 	var steps []comparedStep
@@ -115,7 +118,7 @@ func printSlowest(steps []comparedStep, n int) {
 
 		growth := "–"
 		if s.usual > 0 {
-			growth = fmt.Sprintf("×%.0f", s.congress.Seconds()/s.usual.Seconds())
+			growth = fmt.Sprintf("×%.1f", s.congress.Seconds()/s.usual.Seconds())
 		}
 		fmt.Printf("%8.0f ms %7.1f ms %6s  %-11s  %s: %s\n",
 			milliseconds(s.congress), milliseconds(s.usual), growth, s.scenario, s.command, s.key)
@@ -129,6 +132,18 @@ type stopwatch struct {
 	step    timedStep
 	elapsed time.Duration // since the key of step
 	longest map[timedStep]time.Duration
+	size    meetingSize
+}
+
+// measure returns the processor time of work. In a profile, it has the labels of step and of the meeting.
+func (s *stopwatch) measure(step timedStep, work func()) (took time.Duration) {
+	labels := pprof.Labels("command", step.command, "key", step.key, "size", fmt.Sprint(s.size))
+	pprof.Do(context.Background(), labels, func(context.Context) {
+		start := threadTime()
+		work()
+		took = threadTime() - start
+	})
+	return took
 }
 
 // inBackground stands for the key in a step that times a background command.
@@ -141,10 +156,8 @@ func (s *stopwatch) timed(cmd tea.Cmd) tea.Cmd {
 	}
 
 	step := timedStep{s.step.command, inBackground}
-	return func() tea.Msg {
-		start := threadTime()
-		msg := cmd()
-		s.longest[step] = max(s.longest[step], threadTime()-start)
+	return func() (msg tea.Msg) {
+		s.longest[step] = max(s.longest[step], s.measure(step, func() { msg = cmd() }))
 		if batch, ok := msg.(tea.BatchMsg); ok {
 			return tea.BatchMsg(slice.Map(batch, s.timed))
 		}
@@ -165,11 +178,9 @@ func (s *stopwatch) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
 		s.step.key, s.elapsed = "paste", 0
 	}
 
-	pprof.Do(context.Background(), pprof.Labels("command", s.step.command), func(context.Context) {
-		start := threadTime()
+	s.elapsed += s.measure(s.step, func() {
 		_, cmd = s.App.Update(msg)
 		s.view = s.App.View()
-		s.elapsed += threadTime() - start
 	})
 	s.longest[s.step] = max(s.longest[s.step], s.elapsed)
 	return s, s.timed(cmd)
@@ -226,7 +237,9 @@ func (w *timedWalker) restart() {
 		w.b.Fatal(err)
 	}
 
-	w.watch = stopwatch{App: app, step: timedStep{"(open)", "first frames"}, longest: w.watch.longest}
+	w.watch = stopwatch{
+		App: app, step: timedStep{"(open)", "first frames"}, longest: w.watch.longest, size: w.prepared.source.size,
+	}
 	w.App, w.Program, w.replayed = app, teadriver.Start(tb, &w.watch, 120, 36), w.prepared.meeting
 	w.KeepProjectorOn()
 	w.atStart = w.situation()

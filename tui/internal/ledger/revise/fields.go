@@ -66,14 +66,21 @@ func exportedFieldsOf(t reflect.Type) (fields []structField) {
 // Mentions matches the entries that contain the given ID anywhere.
 func Mentions(id meeting.ID) Match {
 	return func(e meeting.Entry) (found bool) {
-		if Is[meeting.Revised](e) {
-			return false
-		}
-		visitValues(reflect.ValueOf(e.Body), "", func(_ meeting.Field, v reflect.Value) {
-			found = found || (v.Type() == reflect.TypeFor[meeting.ID]() && v.String() == string(id))
-		})
+		eachID(e, func(other meeting.ID) { found = found || other == id })
 		return found
 	}
+}
+
+// eachID calls visit with each ID in e, unless e is a correction.
+func eachID(e meeting.Entry, visit func(meeting.ID)) {
+	if Is[meeting.Revised](e) {
+		return
+	}
+	visitValues(reflect.ValueOf(e.Body), "", func(_ meeting.Field, v reflect.Value) {
+		if v.Type() == reflect.TypeFor[meeting.ID]() {
+			visit(meeting.ID(v.String()))
+		}
+	})
 }
 
 // edited returns a deep copy of b in which edit has been able to set each value.

@@ -2,6 +2,7 @@ package revise_test
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -226,5 +227,32 @@ func TestBuild_AcceptsNewEntriesButNotAnUndo(t *testing.T) {
 	r.add(meeting.Undone{Seq: r.Head().Seq})
 	if _, err := d.Build(); !errors.Is(err, revise.ErrOutdated) {
 		t.Errorf("after an undo, the error is %v", err)
+	}
+}
+
+func TestRespell_CorrectsManyNamesAtOnce(t *testing.T) {
+	chair := meeting.Officer{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: "Ann Ash"}}
+	action := meeting.NewAction{ID: "a1", Text: "Paint", Owner: "Ann Ash, Bob Birch and Cy Cedar"}
+	r := newRecord(t, meeting.OfficerAdded{Officer: chair}, meeting.ActionGiven{NewAction: action})
+
+	spelt := map[string]string{"Ann Ash": "Anne Ash", "Bob Birch": "Rob Birch", "Cy Cedar": "Cy Cedar"}
+	d := revise.New(r.Meeting, "")
+	if !d.Respell(func(name string) string { return spelt[name] }) {
+		t.Fatal("no name is corrected")
+	}
+	b, err := d.Build()
+	r.must(err)
+	r.add(b)
+
+	got := []string{r.Unit("ann").Name, r.Unit("bob").Name, r.Officers[0].Person.Name, r.Actions[0].Owner}
+	want := []string{"Anne Ash", "Rob Birch", "Anne Ash", "Anne Ash, Rob Birch and Cy Cedar"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+
+	// The minute book finds a member in earlier meetings by the name under which they were first listed.
+	created, _ := r.InForce()[0].Body.(meeting.Created)
+	if first := created.Units; first[0].Name != "Ann Ash" || first[1].Name != "Bob Birch" {
+		t.Errorf("the members were listed as %+v", first)
 	}
 }

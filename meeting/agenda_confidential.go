@@ -380,6 +380,10 @@ func (s Secrets) collectStruckSecrets() {
 	struck := map[ID]bool{}
 	for _, b := range s.m.revisions() {
 		for step, item := range s.m.currentItems(b.applied.replaced) {
+			if len(b.Splices) == 0 || step.Event.Seq > b.Splices[len(b.Splices)-1].Seq {
+				break
+			}
+
 			strikes := func(x Splice) bool { return x.Remove && x.Seq == step.Event.Seq }
 			if s.HasItem(item) && slices.ContainsFunc(b.Splices, strikes) {
 				visitStrings(reflect.ValueOf(step.Body), reflect.TypeFor[ID](), func(id string) {
@@ -449,6 +453,11 @@ func (s Secrets) markRelatedVotesConfidential() {
 	}
 }
 
+// VisitTexts calls visit with each value of type string that v contains in its exported fields.
+func VisitTexts[T any](v T, visit func(string)) {
+	visitStrings(reflect.ValueOf(v), reflect.TypeFor[string](), visit)
+}
+
 // visitStrings calls visit with each string of the given type that v contains.
 // It reads only the exported and embedded fields of a struct.
 func visitStrings(v reflect.Value, stringType reflect.Type, visit func(string)) {
@@ -460,7 +469,10 @@ func visitStrings(v reflect.Value, stringType reflect.Type, visit func(string)) 
 	case reflect.Pointer, reflect.Interface:
 		visitStrings(v.Elem(), stringType, visit)
 	case reflect.Slice:
-		if v.Type().Elem().Kind() <= reflect.Complex128 { // booleans or numbers, such as the marks of a ballot paper
+		element := v.Type().Elem()
+		isNumber := element.Kind() <= reflect.Complex128                           // such as the marks of a ballot paper
+		isOtherString := element.Kind() == reflect.String && element != stringType // such as the voters of a vote
+		if isNumber || isOtherString {
 			return
 		}
 		for i := range v.Len() {
@@ -516,10 +528,10 @@ func (m *Meeting) forEachLineOfMeetingText(visit func(string)) {
 			visit(line)
 		}
 	}
-	visitStrings(reflect.ValueOf(m), reflect.TypeFor[string](), split)
-	visitStrings(reflect.ValueOf(m.ResultChanges()), reflect.TypeFor[string](), split)
+	VisitTexts(m, split)
+	VisitTexts(m.ResultChanges(), split)
 	for _, wording := range m.history.edits.wordings {
-		visitStrings(reflect.ValueOf(wording.Lines), reflect.TypeFor[string](), split)
+		VisitTexts(wording.Lines, split)
 	}
 }
 

@@ -73,6 +73,7 @@ const withheldText = "[…]"
 func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v := *m
 	v.Items = s.publicItems(m)
+	v.indexItems()
 	v.Speeches, v.Rounds = withoutSecrets(s, m.Speeches), withoutSecrets(s, m.Rounds)
 	v.Decisions, v.Actions = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Actions)
 	v.Elections = copyAndModifyEach(withoutSecrets(s, m.Elections), s.redactNominations)
@@ -92,7 +93,8 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v.closedSessions = maps.Clone(s.m.closedSessions)
 	maps.DeleteFunc(v.closedSessions, func(id ID, _ ClosedSession) bool { return s.items[id] != id })
 	v.history.withheld, v.history.edits = &s, s.publicMinutesEdits()
-	v.history.done = filter(m.history.done, s.isPublicEvent)
+	isSecret := func(step Step) bool { return !s.isPublicEvent(step) }
+	v.history.done = slices.DeleteFunc(slices.Clone(m.history.done), isSecret) // quicker than filter
 	s.pointMovedEntriesAtPublicItems(&v)
 	redactReversals(&v) // it changes the copies that the line above made
 	s.redactClosedSessionReasons(&v)

@@ -202,8 +202,12 @@ func (m *Meeting) checkNominee(n NewNominee, taken map[string]bool) error {
 func (m *Meeting) nomineeNameSet(t *Election) map[string]bool {
 	taken, ended := map[string]bool{}, m.endedNominations(t)
 	for _, n := range t.Nominees {
-		if !ended[n.ID] {
-			taken[name.Recorded(m.NomineeName(n))] = true
+		switch u := m.Unit(n.Unit); {
+		case ended[n.ID]:
+		case u != nil:
+			taken[u.foldedName] = true
+		default:
+			taken[name.Recorded(n.Name)] = true
 		}
 	}
 	return taken

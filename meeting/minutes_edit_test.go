@@ -525,3 +525,15 @@ func TestFind_MatchesRowByItsMergedCell(t *testing.T) {
 		t.Errorf("found %q", got)
 	}
 }
+
+func TestPrepared_HasMemberWhoWasTypedBeforeOpening(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, namesEdit(PresentDetail, "An"))
+	typed := r.m.Units[len(r.m.Units)-1].NewUnit
+	typed.Name = "Anh"
+	r.do(UnitChanged{NewUnit: typed}, ItemBegun{"i1"})
+
+	if u := r.m.Prepared().Unit(typed.ID); u == nil || u.Name != "Anh" {
+		t.Errorf("the notice would go to %+v", u)
+	}
+}

@@ -563,7 +563,7 @@ func beginWithStandInChair(t testingT, m *Meeting) *Meeting {
 	bodies := []Body{
 		ItemBegun{m.Items[0].ID}, OfficerChanged{Officer{m.With(Chair)[0].ID, Chair, Person{Name: "Cara"}}},
 	}
-	steps, err := m.ValidateAll(bodies, m.Head().At, SecretarySeat)
+	steps, _, err := m.ValidateAll(bodies, m.Head().At, SecretarySeat)
 	if err != nil {
 		t.Fatalf("%v", err)
 	}

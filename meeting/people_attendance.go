@@ -259,6 +259,7 @@ func (b SubstituteNamed) check(m *Meeting, _ time.Time) error {
 func (b SubstituteNamed) apply(m *Meeting, _ Event) {
 	u := m.Unit(b.Unit)
 	u.Substitute, u.Authority = b.Person, b.Authority
+	m.indexPeopleOf(u)
 }
 
 // StayCorrected corrects a member's arrival and departure times, for example

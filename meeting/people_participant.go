@@ -44,7 +44,7 @@ func (u *Unit) asRepresentedBy(p Person) Participant {
 // filled in.
 func (m *Meeting) LookUpParticipant(p Person) Participant {
 	hasName := func(name string) bool { return strings.EqualFold(name, p.Name) }
-	listed, ok := m.findParticipant(hasName, func(x Person) bool {
+	listed, ok := m.findParticipant(p.Name, hasName, func(x Person) bool {
 		return p.Office == "" || strings.EqualFold(x.Office, p.Office)
 	})
 	if !ok {
@@ -59,33 +59,53 @@ func (m *Meeting) LookUpParticipant(p Person) Participant {
 // and reports whether exactly one matches. The name may include the person's
 // honorific, or both their honorific and job title.
 func (m *Meeting) FindParticipantByName(text string) (p Participant, unique bool) {
-	if text == "" { // such as the helper of most actions
-		return Participant{}, false
-	}
-
-	return m.findParticipant(isNameIn(text), func(p Person) bool {
+	return m.findParticipant(text, isNameIn(text), func(p Person) bool {
 		return text == p.Name || strings.EqualFold(text, p.Called()) || strings.EqualFold(text, p.String())
 	})
 }
 
-// findParticipant returns the first person whom both functions accept, and
+// indexPeopleOf lets [Meeting.membersNamedIn] find u by its present names.
+func (m *Meeting) indexPeopleOf(u *Unit) {
+	m.cardsByName.Add(u.foldedName, u.Card)
+	for _, p := range []Person{u.Representative, u.Substitute} {
+		if p.Name != "" {
+			m.cardsByName.Add(name.Recorded(p.Name), u.Card)
+		}
+	}
+}
+
+// membersNamedIn returns, in order, the members whose name, representative or substitute occurs in
+// text in any case. Their earlier names count too, so the index needs no removals.
+func (m *Meeting) membersNamedIn(text string) (members []*Unit) {
+	cards := m.cardsByName.In(name.Recorded(text))
+	slices.Sort(cards)
+
+	// The members are in the order of their cards. Some may have been removed.
+	byCard := func(u *Unit, card CardNumber) int { return cmp.Compare(u.Card, card) }
+	for _, card := range slices.Compact(cards) {
+		if at, found := slices.BinarySearchFunc(m.Units, card, byCard); found {
+			members = append(members, m.Units[at])
+		}
+	}
+	return members
+}
+
+// findParticipant returns the first person named in text whom both functions accept, and
 // reports whether there is exactly one. It ignores people without a name. It
 // searches the members' representatives and substitutes, then the guests, then
 // the officers, and stops at the first group with a match.
-func (m *Meeting) findParticipant(hasName func(string) bool, match func(Person) bool) (first Participant, unique bool) {
+func (m *Meeting) findParticipant(
+	text string, hasName func(string) bool, match func(Person) bool,
+) (first Participant, unique bool) {
 	var found []Participant
 	add := func(p Participant) {
 		if p.Name != "" && hasName(p.Name) && match(p.Person) && !slices.Contains(found, p) {
 			found = append(found, p)
 		}
 	}
-	for _, u := range m.Units {
-		if sent := u.sentName(); sent != "" && hasName(sent) && match(u.Sent()) {
-			add(u.asRepresentedBy(u.Sent()))
-		}
-		if u.Substitute.Name != "" {
-			add(u.asRepresentedBy(u.Substitute))
-		}
+	for _, u := range m.membersNamedIn(text) {
+		add(u.asRepresentedBy(u.Sent()))
+		add(u.asRepresentedBy(u.Substitute))
 	}
 	if len(found) == 0 {
 		for _, g := range m.Guests {

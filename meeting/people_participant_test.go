@@ -113,9 +113,8 @@ func TestPeopleLackingHonorific_FollowsLanguageTypeAndHouseStyle(t *testing.T) {
 }
 
 func TestLookUpParticipant_AddsNoHonorificToEnglishJobTitleWithUnit(t *testing.T) {
-	m := &Meeting{Units: []*Unit{{NewUnit: NewUnit{
-		Name: "Acme", Representative: Person{Honorific: "Ms", Name: "Eve Eggcup", Office: "Director"},
-	}}}}
+	m := &Meeting{}
+	m.addMember(NewUnit{Name: "Acme", Representative: Person{Honorific: "Ms", Name: "Eve Eggcup", Office: "Director"}})
 	m.Info.Locale.Language = Britain
 	typed := Person{Name: "Eve Eggcup", Office: "Director, Acme"}
 	if got := m.LookUpParticipant(typed).Person; got != typed {

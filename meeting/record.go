@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"thuky/meeting/name"
 	"thuky/meeting/phrase"
 	"thuky/meeting/slice"
 )
@@ -49,16 +50,17 @@ type Meeting struct {
 
 	// People and their attendance.
 	Units         []*Unit
-	Guests        []Guest              // in protocol order
-	Officers      []Officer            // chairs, secretaries and tellers, ordered within each role
-	Handovers     []Handover           // changes of chair, in order
-	Groups        []Group              // the groups that the attendance always lists
-	HeadCounts    []TimedHeadCount     // oldest first; empty if the member list says everything
-	QuorumChanges []QuorumChange       // changes of the quorum rule during the meeting
-	chair         chairSuccession      // see ChairPassed
-	participation map[ID]Participation // of members and guests; see Participation
-	membersByID   map[ID]*Unit         // index of Units, which may have thousands of entries
-	nameCounts    map[string]int       // the number of Units with each folded name
+	Guests        []Guest                // in protocol order
+	Officers      []Officer              // chairs, secretaries and tellers, ordered within each role
+	Handovers     []Handover             // changes of chair, in order
+	Groups        []Group                // the groups that the attendance always lists
+	HeadCounts    []TimedHeadCount       // oldest first; empty if the member list says everything
+	QuorumChanges []QuorumChange         // changes of the quorum rule during the meeting
+	chair         chairSuccession        // see ChairPassed
+	participation map[ID]Participation   // of members and guests; see Participation
+	membersByID   map[ID]*Unit           // index of Units, which may have thousands of entries
+	nameCounts    map[string]int         // the number of Units with each folded name
+	cardsByName   name.Index[CardNumber] // see membersNamedIn
 
 	// Cards: proxies, postal votes and interests.
 	Holdings      []*TimedHolding // votes by post or proxy, in the order entered
@@ -75,11 +77,12 @@ type Meeting struct {
 	Speeches       []*Speech // in queue order
 	Decisions      []*Decision
 	Actions        []*Action
-	Heads          *Heads    // next year's heads; nil until announced
-	Ceremony       Ceremony  // prepared in advance, and not yet a fact
-	PledgeWitness  string    // as the secretary typed it; empty if she named nobody
-	chosenItem     ID        // set only in a view from UnderItem
-	storedPlan     []PlanRow // see BusinessPlaced; never modified in place
+	Heads          *Heads     // next year's heads; nil until announced
+	Ceremony       Ceremony   // prepared in advance, and not yet a fact
+	PledgeWitness  string     // as the secretary typed it; empty if she named nobody
+	itemPositions  map[ID]int // see positionOf; never modified in place
+	chosenItem     ID         // set only in a view from UnderItem
+	storedPlan     []PlanRow  // see BusinessPlaced; never modified in place
 	storesPlan     bool
 	storesMotions  bool                 // storedPlan lists the motions too
 	linkedRows     map[ID]PlanRow       // see Meeting.link; never modified in place
@@ -118,8 +121,12 @@ type history struct {
 	undone []Step // the steps that can be redone; the next is at the end
 	trail  []Step // every step applied, including undone ones
 
-	edits minutesEdits // the edits of the minutes, which undo does not affect
-	facts factHistory  // those edits' changes to actions and decisions
+	checkpoints         []*history // oldest first; never modified in place
+	workSinceCheckpoint int        // see checkpointInterval
+
+	edits    minutesEdits                // the edits of the minutes, which undo does not affect
+	versions map[EntryKey][]versionPlace // see WordingHistory; its slices are never modified
+	facts    factHistory                 // those edits' changes to actions and decisions
 
 	placedUnasked []ID // see Meeting.ElectionsPlacedUnasked; never modified in place
 
@@ -146,9 +153,7 @@ func (m *Meeting) Trail() []Step { return m.history.trail }
 // given sequence number.
 func (m *Meeting) AsOf(seq uint64) *Meeting {
 	earlier := &Meeting{}
-	for _, s := range m.history.trail[:min(seq, m.history.last.Seq)] {
-		earlier.applyStep(s)
-	}
+	m.history.advance(earlier, seq)
 	return earlier
 }
 
@@ -231,6 +236,9 @@ func (m *Meeting) addToHistory(s Step) {
 	m.arrangeTypedLines()
 	m.history.last = s.Event
 	m.history.trail = append(m.history.trail, s)
+	if rebuildsMeeting(s.Body) {
+		m.noteRebuild()
+	}
 }
 
 // Check returns an error if the rules do not allow the event b at the given
@@ -352,19 +360,19 @@ func (m *Meeting) Validate(b Body, now, occurred time.Time, device string) (Step
 
 // ValidateAll validates several event payloads in order, each against the state
 // that the earlier ones produce. It returns the events that would record them,
-// and does not change m.
-func (m *Meeting) ValidateAll(bodies []Body, at time.Time, device string) ([]Step, error) {
-	scratch := m.AsOf(m.history.last.Seq)
-	steps := make([]Step, 0, len(bodies))
+// and a copy of m to which they have been applied. It does not change m.
+func (m *Meeting) ValidateAll(bodies []Body, at time.Time, device string) (steps []Step, after *Meeting, _ error) {
+	after = m.AsOf(m.history.last.Seq)
+	steps = make([]Step, 0, len(bodies))
 	for _, b := range bodies {
-		s, err := scratch.Validate(b, at, at, device)
+		s, err := after.Validate(b, at, at, device)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		scratch.applyStep(s)
+		after.applyStep(s)
 		steps = append(steps, s)
 	}
-	return steps, nil
+	return steps, after, nil
 }
 
 // ApplyValidated applies an event that Validate or ValidateAll has already validated. It
@@ -455,7 +463,7 @@ func Continue(record []Event, bodies []Body, at time.Time, device string) ([]Eve
 	if err != nil {
 		return nil, err
 	}
-	steps, err := m.ValidateAll(bodies, at, device)
+	steps, _, err := m.ValidateAll(bodies, at, device)
 	if err != nil {
 		return nil, err
 	}

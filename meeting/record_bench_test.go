@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -207,5 +208,55 @@ func TestNextMeeting_SplitsMembersWhoExceedOneEvent(t *testing.T) {
 	}
 	if !slices.EqualFunc(next.m.Units, r.m.Units, same) {
 		t.Errorf("the next meeting has %d members, want the same %d in order", len(next.m.Units), len(r.m.Units))
+	}
+}
+
+func TestIndexes_NeverDifferFromSearch(t *testing.T) {
+	kinds := slices.Sorted(maps.Keys(randomBodies))
+	rapid.Check(t, func(t *rapid.T) {
+		d := newGeneratorAt(t, []string{"planned", "called"})
+		for range 80 {
+			_, _ = d.tryRandomEvent(kinds)
+			isAway := func(u *Unit) bool { return u.Status != Present }
+			for _, view := range []*Meeting{d.r.m, d.r.m.Public(), d.r.m.Prepared(), d.r.m.LeavingOut(isAway)} {
+				checkIndexes(t, view, d.r.m)
+			}
+		}
+	})
+}
+
+// checkIndexes looks up the members, items and wordings of whole in view, and compares each result with a search.
+func checkIndexes(t *rapid.T, view, whole *Meeting) {
+	for _, u := range view.Units {
+		for _, n := range []string{u.Name, u.Representative.Name, u.Substitute.Name} {
+			if n != "" && !slices.Contains(view.membersNamedIn("bà "+n+", kế toán"), u) {
+				t.Fatalf("%q does not find %+v", n, u)
+			}
+		}
+	}
+	for _, u := range whole.Units {
+		if found := view.membersNamedIn(u.Name); slices.ContainsFunc(found, func(x *Unit) bool {
+			return !slices.Contains(view.Units, x)
+		}) {
+			t.Fatalf("%q finds somebody whom the view lacks", u.Name)
+		}
+	}
+	for _, it := range whole.Items {
+		if got, want := view.Item(it.ID), findByID(view.Items, it.ID); got != want {
+			t.Fatalf("item %s is %+v, want %+v", it.ID, got, want)
+		}
+	}
+
+	versions := map[EntryKey][]Version{}
+	for _, s := range view.Trail() {
+		edit, _ := s.Body.(MinutesEdited)
+		for _, e := range edit.Entries {
+			versions[e.Key] = append(versions[e.Key], Version{s.Event, e})
+		}
+	}
+	for key, want := range versions {
+		if got := view.WordingHistory(key); !reflect.DeepEqual(got, want) {
+			t.Fatalf("the history of %s is %+v, want %+v", key, got, want)
+		}
 	}
 }

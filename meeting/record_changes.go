@@ -3,6 +3,7 @@ package meeting
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -607,12 +608,11 @@ func (m *Meeting) declaredInPublic(votes []*Round) map[ID]bool {
 			declaredBy[first.seq] = append(declaredBy[first.seq], r.ID)
 		}
 	}
-	if len(declaredBy) > 0 {
-		m.Replay(func(then *Meeting, _ Step) {
-			for _, id := range declaredBy[then.Head().Seq] {
-				wasPublic[id] = then.Round(id) != nil && !then.Secrets().IsConfidential(id)
-			}
-		})
+
+	for then := range m.StatesAfter(maps.Keys(declaredBy)) {
+		for _, id := range declaredBy[then.Head().Seq] {
+			wasPublic[id] = then.Round(id) != nil && !then.Secrets().IsConfidential(id)
+		}
 	}
 	return wasPublic
 }

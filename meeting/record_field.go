@@ -53,13 +53,22 @@ func FieldID(b Body, f Field) ID {
 	return ID(reflect.ValueOf(b).FieldByIndex(field.Index).String())
 }
 
-// idFields returns the fields of b that have the type ID, in no particular order.
+// idFieldCache maps the type of a payload to its idFields.
+var idFieldCache sync.Map
+
+// idFields returns the fields of b that have the type ID, in no particular order. The caller must not modify them.
 func idFields(b Body) (fields []Field) {
-	for f, field := range fieldsOf(reflect.TypeOf(b)) {
+	t := reflect.TypeOf(b)
+	if known, ok := idFieldCache.Load(t); ok {
+		return known.([]Field)
+	}
+
+	for f, field := range fieldsOf(t) {
 		if field.Type == reflect.TypeFor[ID]() {
 			fields = append(fields, f)
 		}
 	}
+	idFieldCache.Store(t, fields)
 	return fields
 }
 

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"iter"
 	"math"
 	"slices"
 )
@@ -102,6 +103,20 @@ func (m *Meeting) Replay(visit func(before *Meeting, s Step)) {
 	}
 }
 
+// StatesAfter yields, in order, the state of the meeting after each of the events with the given numbers. It is
+// quicker than [Meeting.Replay]. The caller must not modify or retain a state, which is reused for the next.
+func (m *Meeting) StatesAfter(seqs iter.Seq[uint64]) iter.Seq[*Meeting] {
+	return func(yield func(*Meeting) bool) {
+		then := &Meeting{}
+		for _, seq := range slices.Sorted(seqs) {
+			m.history.advance(then, seq)
+			if !yield(then) {
+				return
+			}
+		}
+	}
+}
+
 // ReplayCorrections is like [Meeting.Replay], but visits only [Revised], [Retracted] and
 // [CountReopened], and also gives the state after each.
 func (m *Meeting) ReplayCorrections(visit func(before, after *Meeting, s Step)) {
@@ -145,7 +160,9 @@ func (m *Meeting) Prepared() *Meeting {
 		return m
 	}
 	before := &Meeting{history: m.history}
-	before.history.facts.changes = filter(m.history.facts.changes, func(c factChange) bool { return c.revision != nil })
+	before.history.facts.changes = filter(m.history.facts.changes, func(c factChange) bool {
+		return c.revision != nil || c.seq < m.history.done[begun].Event.Seq // an entry may refer to a typed member
+	})
 	before.rebuild(slices.Clip(m.history.done[:begun]))
 	if m.takesGivenTimes() { // a page gets its title and date after it opens
 		before.Info = m.Info

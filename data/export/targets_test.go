@@ -37,7 +37,7 @@ func targetMeeting(t *testing.T, name string) *meeting.Meeting {
 		quorum.Type = meeting.RollCall
 		choices = append(choices, meeting.ItemChanged{NewItem: quorum})
 	}
-	steps, err := m.ValidateAll(choices, m.Head().At, "secretary")
+	steps, _, err := m.ValidateAll(choices, m.Head().At, "secretary")
 	for i := 0; i < len(steps) && err == nil; i++ {
 		err = m.ApplyValidated(steps[i])
 	}
@@ -80,7 +80,7 @@ func TestRewording_IsNotOutdatedByNewSentences(t *testing.T) {
 		wording := meeting.EntryWording{Lines: []string{"Lời của thư ký."}, Was: []string{"Câu cũ."}}
 		edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: wording})
 	}
-	steps, err := m.ValidateAll([]meeting.Body{edit}, m.Head().At, "secretary")
+	steps, _, err := m.ValidateAll([]meeting.Body{edit}, m.Head().At, "secretary")
 	if err != nil || m.ApplyValidated(steps[0]) != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package minutes
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"thuky/meeting"
@@ -37,6 +38,7 @@ func (w *writer) markOutdatedEdits(sections []Section) {
 			}
 		}
 	}
+	delete(editedAt, w.M.Head().Seq) // nothing has happened since
 	if len(editedAt) == 0 {
 		return
 	}
@@ -45,7 +47,7 @@ func (w *writer) markOutdatedEdits(sections []Section) {
 	if now.IsRedacted() { // the earlier states are not
 		now = now.AsOf(now.Head().Seq)
 	}
-	now.Replay(func(then *meeting.Meeting, _ meeting.Step) {
+	for then := range now.StatesAfter(maps.Keys(editedAt)) {
 		for _, e := range editedAt[then.Head().Seq] {
 			facts := w.factReaderOf(*e)
 			isNeverWanted := w.M.Wording(e.Key).Omit && then.Phase() == meeting.Planned
@@ -54,7 +56,7 @@ func (w *writer) markOutdatedEdits(sections []Section) {
 				e.isOutdated = e.isOutdated && facts(then.Public()) != facts(w.M)
 			}
 		}
-	})
+	}
 	w.attachAnnexesToPresentPassages(sections)
 }
 

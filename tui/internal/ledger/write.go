@@ -179,11 +179,6 @@ func (w *Write) buildEvents(m *meeting.Meeting, knownSeq uint64) error {
 	if err != nil {
 		return err
 	}
-	if !r.MayPublish {
-		if err := checkNothingIsDisclosed(m, steps); err != nil {
-			return err
-		}
-	}
 	w.Steps, w.trail = steps, m.Trail()
 	return nil
 }
@@ -204,17 +199,10 @@ func CheckOverwrite(m *meeting.Meeting, bodies []meeting.Body, device string, kn
 	return nil
 }
 
-// checkNothingIsDisclosed returns a DisclosureError if steps would make
-// confidential content of m public. It refuses an undo or redo outright, because the
+// checkNothingIsDisclosed returns a DisclosureError if steps, which lead from m to after, make
+// confidential content public. It refuses an undo or redo outright, because the
 // key for redo would also answer the question.
-func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
-	if !disclosure.IsPossible(m) {
-		return nil
-	}
-	after, err := disclosure.Preview(m, steps...)
-	if err != nil {
-		return err
-	}
+func checkNothingIsDisclosed(m, after *meeting.Meeting, steps []meeting.Step) error {
 	switch steps[0].Body.(type) {
 	case meeting.Undone, meeting.UndoneAlone, meeting.Retracted, meeting.Redone:
 		return disclosure.CheckUndo(m, after)
@@ -225,12 +213,19 @@ func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
 	return nil
 }
 
+// stepsForRequest validates r against m, and returns its events. Unless r may publish, they must disclose nothing.
 func stepsForRequest(m *meeting.Meeting, r Request) ([]meeting.Step, error) {
-	if len(r.Bodies) > 1 {
-		return m.ValidateAll(r.Bodies, r.At, r.Device)
+	mayDisclose := !r.MayPublish && disclosure.IsPossible(m)
+	if len(r.Bodies) == 1 && !mayDisclose { // most requests need no copy of the meeting
+		step, err := m.Validate(r.Bodies[0], r.At, r.At, r.Device)
+		return []meeting.Step{step}, err
 	}
-	step, err := m.Validate(r.Bodies[0], r.At, r.At, r.Device)
-	return []meeting.Step{step}, err
+
+	steps, after, err := m.ValidateAll(r.Bodies, r.At, r.Device)
+	if err == nil && mayDisclose {
+		err = checkNothingIsDisclosed(m, after, steps)
+	}
+	return steps, err
 }
 
 func (w *Write) lastEvent() meeting.Event { return w.Steps[len(w.Steps)-1].Event }

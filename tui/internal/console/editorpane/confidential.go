@@ -84,7 +84,9 @@ func (e *Editor) previewChange(c *ui.Context, change editor.MinutesChange) *meet
 	if err != nil {
 		return c.Meeting
 	}
-	preview, _ := disclosure.Preview(c.Meeting, step) // the step was made for this meeting
+
+	preview := c.Meeting.AsOf(c.Meeting.Head().Seq)
+	_ = preview.ApplyValidated(step) // the step was made for this meeting
 	return preview
 }
 

@@ -11,7 +11,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/meeting/slice"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
@@ -42,7 +41,7 @@ type Mover struct {
 
 // A moverJob is the work for one state of a meeting.
 type moverJob struct {
-	events    []meeting.Event
+	meeting   *meeting.Meeting // a copy
 	onlyFinds bool
 }
 
@@ -90,8 +89,7 @@ func (v *Mover) queueIfChanged(m *meeting.Meeting) {
 		textSize = len(strings.Join(m.Texts(), ""))
 	}
 	if !slices.Equal(parts, v.parts) || textSize < v.textSize {
-		events := slice.Map(m.Trail(), func(s meeting.Step) meeting.Event { return s.Event })
-		v.waiting = append(v.waiting, moverJob{events, isOpening})
+		v.waiting = append(v.waiting, moverJob{m.AsOf(m.Head().Seq), isOpening})
 	}
 	v.first, v.head, v.parts, v.items, v.textSize = first, m.Head().Hash, parts, items, textSize
 }
@@ -105,18 +103,16 @@ func countConfidentialItems(m *meeting.Meeting) (n int) {
 	return n
 }
 
-// run does a job on its own copy of the meeting, and returns the request that reports the outcome.
+// run does a job, and returns the request that reports the outcome.
 func (v *Mover) run(job moverJob) ui.WithContext {
 	defer v.isRunning.Store(false)
 
 	var moved lang.Text
-	m, err := meeting.Fold(job.events)
-	switch {
-	case err != nil:
-	case job.onlyFinds:
-		err = v.files.FindConfidentialExports(m)
-	default:
-		moved, err = v.files.MoveConfidentialExports(m)
+	var err error
+	if job.onlyFinds {
+		err = v.files.FindConfidentialExports(job.meeting)
+	} else {
+		moved, err = v.files.MoveConfidentialExports(job.meeting)
 	}
 
 	return func(c *ui.Context) request.Request { return v.report(c, moved, err) }

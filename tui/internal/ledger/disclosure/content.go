@@ -2,6 +2,7 @@ package disclosure
 
 import (
 	"iter"
+	"maps"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -102,7 +103,7 @@ func findRepeatedSecret(before, after *meeting.Meeting) string {
 		return ""
 	}
 	publicText, addedText := strings.Join(public, "\n"), strings.Join(added, "\n")
-	erased := erasedSecrets(before)
+	erased := erasedSecrets(before, added)
 	remaining := without(proseLines(after, skipNone), added)
 	restored := slices.DeleteFunc(added, func(line string) bool { return !erased[line] })
 	for _, line := range slices.Concat(without(proseLines(before, skipNone), public), restored) {
@@ -114,24 +115,45 @@ func findRepeatedSecret(before, after *meeting.Meeting) string {
 	return ""
 }
 
-// erasedSecrets returns the lines of the minutes that were under a confidential
-// agenda item when an edit replaced them. The history can restore such a line
+// erasedSecrets returns lines of the minutes that were under a confidential agenda item when an edit
+// replaced them, including all such lines among wanted. The history can restore such a line
 // after its passage has left that item.
-func erasedSecrets(m *meeting.Meeting) map[string]bool {
-	erased, earlier := map[string]bool{}, &meeting.Meeting{}
-	for _, s := range m.Trail() {
-		edit, _ := s.Body.(meeting.MinutesEdited)
-		for _, e := range edit.Entries {
-			if earlier.OutermostConfidentialItem(earlier.SectionOf(e.Key).AgendaItemID()) == nil {
+func erasedSecrets(m *meeting.Meeting, wanted []string) map[string]bool {
+	erased, replacedAfter := map[string]bool{}, passagesReplaced(m, wanted)
+	for earlier := range m.StatesAfter(maps.Keys(replacedAfter)) {
+		for _, key := range replacedAfter[earlier.Head().Seq] {
+			if earlier.OutermostConfidentialItem(earlier.SectionOf(key).AgendaItemID()) == nil {
 				continue
 			}
-			for _, line := range earlier.Wording(e.Key).Lines {
+			for _, line := range earlier.Wording(key).Lines {
 				erased[line] = true
 			}
 		}
-		_ = earlier.ApplyValidated(s) // the events of a record follow each other
 	}
 	return erased
+}
+
+// passagesReplaced returns the keys of the passages that may have had one of the given lines when an edit
+// replaced them, by the number of the event before that edit.
+func passagesReplaced(m *meeting.Meeting, lines []string) map[uint64][]meeting.EntryKey {
+	isWanted := map[string]bool{}
+	for _, line := range lines {
+		isWanted[line] = true
+	}
+
+	replaced, hasLine := map[uint64][]meeting.EntryKey{}, map[meeting.EntryKey]bool{}
+	for _, s := range m.Trail() {
+		edit, _ := s.Body.(meeting.MinutesEdited)
+		for _, e := range edit.Entries {
+			if before := s.Event.Seq - 1; hasLine[e.Key] {
+				replaced[before] = append(replaced[before], e.Key)
+			}
+
+			isFact := e.Fact != meeting.Fact{} // a form or a tick may have changed its words since
+			hasLine[e.Key] = isFact || slices.ContainsFunc(e.Lines, func(line string) bool { return isWanted[line] })
+		}
+	}
+	return replaced
 }
 
 // without returns the lines that are not among the others. It modifies lines.

@@ -38,17 +38,6 @@ func IsPossible(m *meeting.Meeting) bool {
 	})
 }
 
-// Preview returns a copy of m with the given events applied.
-func Preview(m *meeting.Meeting, steps ...meeting.Step) (*meeting.Meeting, error) {
-	preview := m.AsOf(m.Head().Seq)
-	for _, s := range steps {
-		if err := preview.ApplyValidated(s); err != nil {
-			return nil, err
-		}
-	}
-	return preview, nil
-}
-
 // Between returns what is confidential in before and public in after, or nil if
 // there is nothing. Content that is deleted is not disclosed.
 func Between(before, after *meeting.Meeting) *Disclosure {

@@ -59,7 +59,7 @@ func requestToSaveEventsIfValid(
 	if len(eventPayloads) == 1 {
 		return c.CheckedRecord(eventPayloads[0], next)
 	}
-	if _, err := c.Meeting.ValidateAll(eventPayloads, c.Clock(), meeting.SecretarySeat); err != nil {
+	if _, _, err := c.Meeting.ValidateAll(eventPayloads, c.Clock(), meeting.SecretarySeat); err != nil {
 		return nil, err
 	}
 	return ui.Record{Bodies: eventPayloads, Then: next}, nil

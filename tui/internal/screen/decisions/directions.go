@@ -25,7 +25,7 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 	field.Hint, field.Writing, field.MustBeRead = c.T(text.DirectionsTabHint), true, true
 	save := func(typed string) (request.Request, error) {
 		bodies := directionPayloads(c, splitDirections(typed))
-		_, err := c.Meeting.ValidateAll(bodies, c.Clock(), meeting.SecretarySeat)
+		_, _, err := c.Meeting.ValidateAll(bodies, c.Clock(), meeting.SecretarySeat)
 		return ui.Record{Bodies: bodies}, err
 	}
 	addDetails := func(typed string) request.Request {

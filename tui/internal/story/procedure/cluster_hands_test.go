@@ -129,7 +129,7 @@ func TestHeads_VotersComeFromAttendance(t *testing.T) {
 		ID: "heads", Year: 2021, Head: meeting.Person{Name: "Vụ Mưa"}, Agreed: true,
 		Hands: &meeting.HeadsHands{Voters: 4, For: 4},
 	}
-	_, err := h.M.ValidateAll([]meeting.Body{meeting.HeadsAnnounced{Heads: heads}}, h.M.Head().At,
+	_, _, err := h.M.ValidateAll([]meeting.Body{meeting.HeadsAnnounced{Heads: heads}}, h.M.Head().At,
 		meeting.SecretarySeat)
 	if err == nil {
 		t.Error("three members raised four hands")

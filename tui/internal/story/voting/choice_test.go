@@ -454,7 +454,7 @@ func TestChoice_IsNoSourceOfCandidates(t *testing.T) {
 	t.Parallel()
 	m := choosing(t, lang.English, "board", "Site", "Orchard", "Pond").M()
 	award := meeting.NewElection{ID: "award", Name: "Cup", Rule: m.Elections[0].Rule, From: m.Elections[0].ID}
-	_, err := m.ValidateAll([]meeting.Body{meeting.ElectionAdded{NewElection: award}}, m.Head().At,
+	_, _, err := m.ValidateAll([]meeting.Body{meeting.ElectionAdded{NewElection: award}}, m.Head().At,
 		meeting.SecretarySeat)
 	if !errors.Is(err, meeting.ErrWrongMethod) {
 		t.Errorf("adding the award returns %v", err)

@@ -153,9 +153,8 @@ const (
 // order, with the fields that an editor needs. Every entry has a unique key.
 // Unlike [Minutes], it includes any confidential items of m.
 func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
-	sections := newMinutesWriter(m, style).buildSections()
-	details, earlier := meetingDetailsPattern(m), earlierMinutes{m, style, map[uint64]earlierState{}}
-	_, attendance := FindEntry(sections, entrykey.Attendance)
+	w := newMinutesWriter(m, style)
+	sections := w.buildSections()
 	results := map[meeting.EntryKey]bool{}
 	for _, r := range m.Rounds {
 		for _, key := range append(m.PassagesOn(r), electionHeadingKey(r)) {
@@ -167,13 +166,26 @@ func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 			e := &s.Entries[i]
 			e.IsResult = e.round != nil || results[e.Key]
 			e.GeneratedLines = e.generatedLines()
-			if m.Signing.IsZero() {
-				earlier.acceptOldWording(e)
-				e.Warning = cmp.Or(e.warnIfEditsDisagreeWithRecord(details), e.warnIfRepeats(attendance))
-			}
 		}
 	}
+
+	if m.Signing.IsZero() {
+		w.acceptOldWordings(sections)
+		addWarnings(m, sections)
+	}
 	return sections
+}
+
+// addWarnings sets the Warning of each entry in sections, the minutes of m.
+func addWarnings(m *meeting.Meeting, sections []Section) {
+	details := meetingDetailsPattern(m)
+	_, attendance := FindEntry(sections, entrykey.Attendance)
+	for _, s := range sections {
+		for i := range s.Entries {
+			e := &s.Entries[i]
+			e.Warning = cmp.Or(e.warnIfEditsDisagreeWithRecord(details), e.warnIfRepeats(attendance))
+		}
+	}
 }
 
 // buildSections returns the sections of the minutes, ready to print. It does

@@ -2,65 +2,94 @@ package minutes
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"thuky/meeting"
 )
 
-// earlierMinutes generates the minutes of a meeting as they would have been at earlier events.
-type earlierMinutes struct {
-	m     *meeting.Meeting
-	style meeting.MinutesStyle
-	built map[uint64]earlierState // by the number of the last event
+// A rewordedPassage is a passage whose generated text has changed since the secretary reworded it.
+type rewordedPassage struct {
+	*Entry
+	item meeting.ID // the agenda item that can generate it alone, if any
 }
 
-// An earlierState holds the members and the minutes after one event.
-type earlierState struct {
-	members  []*meeting.Unit
-	sections []Section
+// acceptOldWordings stops each rewording in sections from seeming outdated if only the program's
+// sentences or terms have changed since, or a name that the rewording has right.
+func (w *writer) acceptOldWordings(sections []Section) {
+	rewordedBy := map[uint64][]rewordedPassage{}
+	for _, s := range sections {
+		alone := sync.OnceValue(func() []Section { return w.generateAlone(s.ID.AgendaItemID()) })
+		for i := range s.Entries {
+			p := rewordedPassage{Entry: &s.Entries[i]}
+			hasBasis := p.isReworded() && p.Generated != nil && len(p.wording.Was) > 0
+			if !hasBasis || p.generatedWordsMatch(p.wording.Was) {
+				continue
+			}
+
+			// A passage may depend on other items, as for the number of its annex.
+			if e := generatedEntry(alone(), p.Key); e != nil && slices.Equal(e.GeneratedLines, p.GeneratedLines) {
+				p.item = s.ID.AgendaItemID()
+			}
+			if seq := w.firstEditBasedOn(p.Key, p.wording.Was); seq > 0 {
+				rewordedBy[seq] = append(rewordedBy[seq], p)
+			}
+		}
+	}
+
+	for then := range w.M.StatesAfter(maps.Keys(rewordedBy)) {
+		earlier := w.newEarlierMinutes(then)
+		for _, p := range rewordedBy[then.Head().Seq] {
+			if w.isStillTrue(p, earlier) {
+				p.otherWordings = append(p.otherWordings, p.wording.Was)
+			}
+		}
+	}
 }
 
-// acceptOldWording stops a rewording of e from seeming outdated if only the program's sentences
-// or terms have changed since, or a name that the rewording has right.
-func (h earlierMinutes) acceptOldWording(e *Entry) {
-	was := e.wording.Was
-	if !e.isReworded() || e.Generated == nil || len(was) == 0 || e.generatedWordsMatch(was) {
-		return
-	}
-	var reworded uint64
-	for _, v := range slices.Backward(h.m.WordingHistory(e.Key)) {
-		if slices.Equal(v.Was, was) {
-			reworded = v.Event.Seq
+// firstEditBasedOn returns the number of the first event that reworded a passage whose generated
+// text was seen, or 0 if there is none.
+func (w *writer) firstEditBasedOn(key meeting.EntryKey, seen []string) uint64 {
+	for _, v := range w.M.WordingHistory(key) {
+		if slices.Equal(v.Was, seen) {
+			return v.Event.Seq
 		}
 	}
-	then := h.entry(reworded, e.Key)
-	if then == nil {
-		return
+	return 0
+}
+
+// isStillTrue reports whether p has the same facts as in earlier, the minutes when it was reworded.
+func (w *writer) isStillTrue(p rewordedPassage, earlier earlierMinutes) bool {
+	then := earlier.entry(p)
+	switch {
+	case then == nil:
+		return false
+	case !then.generatedWordsMatch(p.GeneratedLines):
+		return p.generatedWordsMatch(w.respelt(then.GeneratedLines, earlier.w.M.Units, p.Lines))
 	}
-	if !then.generatedWordsMatch(e.GeneratedLines) {
-		if e.generatedWordsMatch(h.respelt(then.GeneratedLines, reworded, e.Lines)) {
-			e.otherWordings = append(e.otherWordings, was)
-		}
-		return
-	}
+
 	// Another device may have changed the record while the secretary typed.
-	before := reworded
-	for before > 1 && isEdit(h.m.Trail()[before-1]) {
-		before--
+	edit, trail := earlier.w.M.Head(), w.M.Trail()
+	last := edit.Seq
+	for last > 1 && isEdit(trail[last-1]) {
+		last--
 	}
-	if read := h.entry(before-1, e.Key); read == nil || !read.generatedWordsMatch(was) {
-		e.otherWordings = append(e.otherWordings, was)
+	if last == 1 || trail[last-1].Event.Seat == edit.Seat {
+		return true
 	}
+	read := w.newEarlierMinutes(w.M.AsOf(last - 1)).entry(p)
+	return read == nil || !read.generatedWordsMatch(p.wording.Was)
 }
 
-// respelt returns lines, which were generated after the event seq, with the present names of the
-// members. It keeps an old name that own, the secretary's wording, still has.
-func (h earlierMinutes) respelt(lines []string, seq uint64, own []string) []string {
+// respelt returns lines, which were generated for the given members, with their present names.
+// It keeps an old name that own, the secretary's wording, still has.
+func (w *writer) respelt(lines []string, members []*meeting.Unit, own []string) []string {
 	generated, hers := strings.Join(lines, "\n"), strings.Join(own, "\n")
-	for _, was := range h.built[seq].members {
-		now := cmp.Or(h.m.Unit(was.ID), was).Name
-		if strings.Count(hers, was.Name) <= strings.Count(hers, now)*strings.Count(now, was.Name) {
+	for _, was := range members {
+		now := cmp.Or(w.M.Unit(was.ID), was).Name
+		if now != was.Name && strings.Count(hers, was.Name) <= strings.Count(hers, now)*strings.Count(now, was.Name) {
 			generated = strings.ReplaceAll(generated, was.Name, now)
 		}
 	}
@@ -72,19 +101,47 @@ func isEdit(s meeting.Step) bool {
 	return ok
 }
 
-// entry returns the entry with the given key after the event seq, or nil if there was none.
-func (h earlierMinutes) entry(seq uint64, key meeting.EntryKey) *Entry {
-	if seq == 0 {
+// earlierMinutes generates the minutes of an earlier state of a meeting, in its present style and terms.
+type earlierMinutes struct {
+	w     *writer
+	whole func() []Section
+}
+
+// newEarlierMinutes returns the minutes of then, an earlier state of the meeting of w.
+func (w *writer) newEarlierMinutes(then *meeting.Meeting) earlierMinutes {
+	withTerms := *then
+	withTerms.HouseStyle.Terms = w.M.HouseStyle.Terms
+
+	mode := w.mode
+	mode.isEarlier = true
+	earlier := newWriterInMode(&withTerms, mode)
+	return earlierMinutes{earlier, sync.OnceValue(earlier.buildSections)}
+}
+
+// entry returns the earlier form of p, or nil if there was none. It builds the whole minutes only if
+// it must, because a change of style affects every reworded passage.
+func (h earlierMinutes) entry(p rewordedPassage) *Entry {
+	if e := generatedEntry(h.w.generateAlone(p.item), p.Key); e != nil {
+		return e
+	}
+	return generatedEntry(h.whole(), p.Key)
+}
+
+// generateAlone returns the generated section of an agenda item, as if the minutes had nothing else.
+// It returns nil if item is empty.
+func (w *writer) generateAlone(item meeting.ID) []Section {
+	if item == "" {
 		return nil
 	}
-	if h.built[seq].sections == nil {
-		then := h.m.AsOf(seq)
-		then.HouseStyle.Terms = h.m.HouseStyle.Terms
-		w := newMinutesWriter(then, h.style)
-		w.isEarlier = true
-		h.built[seq] = earlierState{then.Units, w.buildSections()}
-	}
-	_, e := FindEntry(h.built[seq].sections, key)
+
+	alone := newWriterInMode(w.M, w.mode)
+	alone.numberedView = w.numbered()
+	return alone.agendaItemSections(func(it *meeting.Item) bool { return it.ID == item })
+}
+
+// generatedEntry returns the entry of sections with the given key, with its GeneratedLines, or nil if there is none.
+func generatedEntry(sections []Section, key meeting.EntryKey) *Entry {
+	_, e := FindEntry(sections, key)
 	if e != nil {
 		e.GeneratedLines = e.generatedLines()
 	}

@@ -13,22 +13,27 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// agendaItemSections returns a section of the minutes for each agenda item, in
+// agendaItemSections returns a section of the minutes for each wanted agenda item, in
 // the order in which they were taken. hideUnreachedItems later decides which of
 // them are printed.
-func (w *writer) agendaItemSections() (sections []Section) {
+func (w *writer) agendaItemSections(isWanted func(*meeting.Item) bool) (sections []Section) {
 	highestTaken := map[*meeting.Item]int{} // by parent: the highest agenda number so far
 	for _, it := range itemsInOrderBegun(w.M, nil) {
+		parent := w.M.Parent(it)
+		highest := highestTaken[parent]
+		if !w.M.ItemFirstStartTime(it).IsZero() {
+			highestTaken[parent] = max(highest, agendaNumber(it))
+		}
+		if !isWanted(it) {
+			continue
+		}
+
 		s, title := Section{ID: meeting.ItemSection(it.ID), Item: it}, w.numbered().Item(it.ID).Heading()
 		s.Entries = []Entry{
 			headingEntry(s.ID, document.Heading{Level: w.headingLevel(s), Text: w.NormaliseProse(title)}),
 		}
-		parent := w.M.Parent(it)
-		s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
-		if !w.M.ItemFirstStartTime(it).IsZero() {
-			highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
-		}
-		s.Entries = slices.Concat(s.Entries, w.minutesEntriesForPresenter(it), w.minutesEntriesForItem(it))
+		s.Entries = slices.Concat(s.Entries, w.minutesEntriesForItemTiming(it, highest),
+			w.minutesEntriesForPresenter(it), w.minutesEntriesForItem(it))
 		if it.Skipped && len(it.Spans) > 0 { // the sentence follows any discussion
 			s.Entries = append(s.Entries, w.newMinutesEntry(skippedItemEntryKey(it), entrySource{}, func() {
 				w.WriteParagraph(w.SkippedItemSentence(it))

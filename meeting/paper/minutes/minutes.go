@@ -51,7 +51,7 @@ func (w *writer) buildMinutes() document.Document {
 // and actions after them, but before any items that close the meeting.
 func (w *writer) generateSections() []Section {
 	head := Section{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}
-	items := w.agendaItemSections()
+	items := w.agendaItemSections(func(*meeting.Item) bool { return true })
 	for i := range items {
 		w.addAttendanceIfEmpty(&items[i])
 	}

@@ -75,3 +75,21 @@ func rewordedFrom(h *papertest.Meeting, key meeting.EntryKey, change func(line s
 	wording := meeting.EntryWording{Lines: []string{"Lời của thư ký."}, Was: was}
 	return h.Now(meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key, EntryWording: wording}}})
 }
+
+func TestWarnings_AfterNewTermFlagOnlyPassagesWhoseFactsChanged(t *testing.T) {
+	h := clubAtAccounts(t)
+	for _, id := range []meeting.ID{"paint", "oars", "roof"} {
+		h.Vote(id, "That the club pay for the "+string(id), 4, 1).Reword(meeting.VoteKey(id), "Agreed.")
+	}
+	before := h.Entry("vote/paint").GeneratedLines
+
+	style := h.M.HouseStyle
+	style.Terms = []meeting.Term{{Old: "members", New: "rowers"}, {Old: "motion", New: "proposal"}}
+	h.Now(meeting.HouseStyleSet{HouseStyle: style}).Now(meeting.RoundVoided{Round: "oars", Reason: "Miscounted"})
+	if slices.Equal(h.Entry("vote/paint").GeneratedLines, before) {
+		t.Fatalf("the terms do not change %q", before)
+	}
+
+	h.WantWarning("vote/paint", minutes.NoWarning).WantWarning("vote/oars", minutes.RecordChanged).
+		WantWarning("vote/roof", minutes.NoWarning)
+}

@@ -18,12 +18,27 @@ func IsTerm(m *meeting.Meeting, t meeting.Term) bool {
 	if t.Check() != nil || isNegative(t.Old) != isNegative(t.New) {
 		return false
 	}
-	if !NamesParty(m, t.Old) && statesFact(m, t.Old) {
-		return false
-	}
+
+	// Few words are the program's. One build with a marker in their place rules out a type of document.
+	const marker = "ꙮꙮ"
+	marked, with := WithTerm(m, meeting.Term{Old: t.Old, New: marker}), WithTerm(m, t)
+	changesDocument := slices.ContainsFunc(Kinds(), func(k Kind) bool {
+		return hasText(k.Build(marked), marker) && !reflect.DeepEqual(k.Build(m), k.Build(with))
+	})
+	return changesDocument && (NamesParty(m, t.Old) || !statesFact(m, t.Old))
+}
+
+// WithTerm returns a view of m whose house style also has the term t.
+func WithTerm(m *meeting.Meeting, t meeting.Term) *meeting.Meeting {
 	with := *m
 	with.HouseStyle.Terms = append(slices.Clip(m.HouseStyle.Terms), t)
-	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return !reflect.DeepEqual(k.Build(m), k.Build(&with)) })
+	return &with
+}
+
+// hasText reports whether any text of the documents contains s.
+func hasText(documents []Document, s string) (found bool) {
+	meeting.VisitTexts(documents, func(text string) { found = found || strings.Contains(text, s) })
+	return found
 }
 
 // NamesParty reports whether the documents of m use words for the meeting, a member or an officer.

@@ -174,11 +174,17 @@ func ResultChangeNote(m *meeting.Meeting, c meeting.ResultChange) string {
 	return strings.Join(lines, " ")
 }
 
-// AllWordingNotes is like [WordingNotes] for all votes of m, including elections. It returns only the
-// notes that the meeting's style of minutes prints.
-func AllWordingNotes(m *meeting.Meeting) []string {
+// AllWordingNotes returns the notes that the minutes of m print on the corrected words of any vote.
+// Their text is markup.
+func AllWordingNotes(m *meeting.Meeting) (notes []votes.WordingNote) {
 	w := newMinutesWriter(m, m.MinutesStyle())
-	return BlocksToMarkup(w.CaptureBlocks(w.votes.WriteAllWordingNotes))
+	for _, r := range m.Rounds {
+		for _, n := range w.votes.WordingNotes(r) {
+			n.Text = strings.Join(BlocksToMarkup(w.CaptureBlocks(func() { w.WriteParagraph(n.Text) })), " ")
+			notes = append(notes, n)
+		}
+	}
+	return notes
 }
 
 // WordingNotes returns the lines of markup that say that the words of r were corrected after the vote,

@@ -8,7 +8,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
-	"thuky/meeting/name"
 	"thuky/meeting/paper/prose"
 	"thuky/meeting/paper/terms"
 	"thuky/meeting/tally"
@@ -38,7 +37,7 @@ func (w *Writer) writeResultChanges(r *meeting.Round) {
 	}
 	w.writeRewordings(r)
 	isKept := func(id meeting.ID) bool { return id == r.ID || id == r.Sheet }
-	if slices.ContainsFunc(w.M.VotesKeptAsHeld(), isKept) {
+	if slices.ContainsFunc(w.keptAsHeld(), isKept) {
 		w.WriteParagraph(w.localise(lang.Text{
 			"Lần biểu quyết này được ghi đúng như đã diễn ra, theo những dữ kiện mà sau đó đã được đính chính.",
 			"This vote is recorded as it was held. It relied on earlier entries that have since been corrected.",
@@ -49,41 +48,6 @@ func (w *Writer) writeResultChanges(r *meeting.Round) {
 // NotedRewordings returns the changes to the words of the result of r that documents disclose.
 func NotedRewordings(m *meeting.Meeting, r *meeting.Round) []meeting.Rewording {
 	return slices.DeleteFunc(m.Rewordings(r), func(c meeting.Rewording) bool { return c.IsSpelling })
-}
-
-// writeRewordings writes a paragraph on the [NotedRewordings] of r, if it has any. Concise minutes note
-// only a winner's name, unless that was merely completed. It never quotes a motion's earlier words,
-// which may have been removed because they were private.
-func (w *Writer) writeRewordings(r *meeting.Round) {
-	var sentences []string
-	for _, c := range NotedRewordings(w.M, r) {
-		note := lang.Text{"“%s” lúc đầu được ghi là “%s”.", "“%s” was first recorded as “%s”."}.With(c.Now, c.Was)
-		switch {
-		case !c.IsName && !w.notesEveryCorrection():
-			continue
-		case c.IsName && name.IsCompletion(c.Was, c.Now) && w.Concise:
-			continue
-		case r.Amends != "":
-			note = lang.Text{
-				"Câu chữ của đề nghị sửa đổi đã được sửa sau khi biểu quyết.",
-				"The wording of the amendment was corrected after the vote.",
-			}
-		case r.IsMotion():
-			note = lang.Text{
-				"Câu chữ của nội dung này đã được sửa sau khi biểu quyết.",
-				"The wording of the motion was corrected after the vote.",
-			}
-		case c.Was == "":
-			note = lang.Text{
-				"Tên “%s” đã được sửa sau khi công bố kết quả.", "The name “%s” was corrected after the vote.",
-			}.With(c.Now)
-		}
-		sentences = append(sentences, w.localise(note))
-		if r.IsMotion() && c.Was != "" {
-			sentences = append(sentences, w.changedWordsSentence(c))
-		}
-	}
-	w.WriteParagraph(strings.Join(sentences, " "))
 }
 
 // changedWordsSentence returns a sentence that quotes the part of a motion that c changed, as it

@@ -2,6 +2,7 @@ package votes
 
 import (
 	"slices"
+	"sync"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -16,7 +17,8 @@ type Writer struct {
 	Options
 	terms           *terms.Writer
 	attendance      *attendance.Writer
-	describedSheets []meeting.ID // combined ballot papers that this document has already described
+	keptAsHeld      func() []meeting.ID // [meeting.Meeting.VotesKeptAsHeld], which reads the whole record
+	describedSheets []meeting.ID        // combined ballot papers that this document has already described
 }
 
 // Options controls how a document reports its votes. The zero value gives every
@@ -55,7 +57,10 @@ type Minutes interface {
 
 // NewWriter returns a Writer for the document that p builds.
 func NewWriter(p *prose.Writer, o Options) *Writer {
-	return &Writer{Writer: p, Options: o, terms: terms.NewWriter(p), attendance: attendance.NewWriter(p)}
+	return &Writer{
+		Writer: p, Options: o, terms: terms.NewWriter(p), attendance: attendance.NewWriter(p),
+		keptAsHeld: sync.OnceValue(p.M.VotesKeptAsHeld),
+	}
 }
 
 // newWriter returns a Writer for a sentence that belongs to no document.

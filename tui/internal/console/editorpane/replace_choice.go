@@ -40,7 +40,9 @@ type chooser struct {
 	find     func(line string) [][]int
 	isTicked func(change) bool
 	offers   []offer
-	sources  []source
+	offerAt  map[change]int // indexes of offers
+	names    name.Index[source]
+	motions  []source
 	replaced int // the number of ticked matches so far
 }
 
@@ -87,13 +89,18 @@ func (ch *chooser) rewriteField(group lang.Text, s string) string {
 // rewriteSource is like rewriteField for a name or a motion, which later texts may copy.
 func (ch *chooser) rewriteSource(group lang.Text, s string) string {
 	now, own := ch.rewriteField(group, s), change{group, s}
-	if ch.indexOf(own) < 0 {
+	if _, isOffered := ch.offerAt[own]; !isOffered {
 		return now
 	}
 
 	for line := range strings.Lines(s) {
 		words := strings.Trim(line, ".;- \n")
-		ch.sources = append(ch.sources, source{own, words, editor.Query{Text: words, WholeWords: true}.Finder()})
+		copied := source{own, words, editor.Query{Text: words, WholeWords: true}.Finder()}
+		if group == text.ReplaceNames {
+			ch.names.Add(words, copied)
+		} else {
+			ch.motions = append(ch.motions, copied)
+		}
 	}
 	return now
 }
@@ -102,11 +109,7 @@ func (ch *chooser) rewriteSource(group lang.Text, s string) string {
 // longest name around the match, or else a motion, or else own.
 func (ch *chooser) ownerOf(own change, at []int) change {
 	owner := source{change: own}
-	for _, s := range ch.sources {
-		if s.group == text.ReplaceNames && !strings.Contains(own.was, s.words) { // much quicker than s.find
-			continue
-		}
-
+	for _, s := range append(ch.names.In(own.was), ch.motions...) {
 		covers := func(place []int) bool {
 			isCopy := s.group != text.ReplaceNames || own.was[place[0]:place[1]] == s.words
 			return isCopy && place[0] <= at[0] && at[1] <= place[1]
@@ -121,15 +124,12 @@ func (ch *chooser) ownerOf(own change, at []int) change {
 
 // offer adds e to the effects of c, unless it changes nothing.
 func (ch *chooser) offer(c change, e effect) {
-	switch at := ch.indexOf(c); {
+	switch at, isOffered := ch.offerAt[c]; {
 	case e.was == e.now:
-	case at < 0:
+	case !isOffered:
+		ch.offerAt[c] = len(ch.offers)
 		ch.offers = append(ch.offers, offer{change: c, effects: []effect{e}})
 	case !slices.Contains(ch.offers[at].effects, e):
 		ch.offers[at].effects = append(ch.offers[at].effects, e)
 	}
-}
-
-func (ch *chooser) indexOf(c change) int {
-	return slices.IndexFunc(ch.offers, func(o offer) bool { return o.change == c })
 }

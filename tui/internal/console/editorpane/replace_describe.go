@@ -5,9 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
+	"thuky/meeting/paper/votes"
 	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -30,41 +31,53 @@ func (p *plan) describe(o offer) (lines []string) {
 }
 
 // addedNotes returns the notes on corrected words that p adds to the minutes.
-func (p *plan) addedNotes() []string {
+func (p *plan) addedNotes() []votes.WordingNote {
 	known := minutes.AllWordingNotes(p.c.Meeting)
-	isKnown := func(note string) bool { return note == "" || slices.Contains(known, note) }
+	isKnown := func(note votes.WordingNote) bool { return slices.Contains(known, note) }
 	return slices.DeleteFunc(minutes.AllWordingNotes(p.after), isKnown)
 }
 
-// attachNotes gives each offer of p the notes that its tick alone adds to the minutes.
+// attachNotes gives each note that p adds to the offers that change its words. If no offer changes
+// exactly those words, as in several motions that were voted on together, it looks for their parts.
 func (p *plan) attachNotes() {
-	addsNotes := func(p *plan) bool { return len(p.addedNotes()) > 0 }
-	if !addsNotes(p) {
+	notes := p.addedNotes()
+	if len(notes) == 0 {
 		return
 	}
 
-	voted := wordsOfVotes(p.c.Meeting)
-	suspects := slices.DeleteFunc(slices.Clone(p.offers), func(o offer) bool {
-		return o.group == text.ReplaceNames && !strings.Contains(voted, o.was)
-	})
-	alone := planner{p.c, p.replacement, p.buffer}.plansOfSingleChanges(suspects, addsNotes)
-	for i, o := range p.offers {
-		if only := alone[o.change]; only != nil {
-			p.offers[i].notes = only.addedNotes()
+	byNewText := p.offersByNewText()
+	for _, note := range notes {
+		owners := byNewText[note.Words]
+		if owners == nil {
+			for part, offers := range byNewText {
+				if strings.Contains(note.Words, part) {
+					owners = append(owners, offers...)
+				}
+			}
+		}
+
+		for _, i := range owners {
+			if o := &p.offers[i]; !slices.Contains(o.notes, note.Text) {
+				o.notes = append(o.notes, note.Text)
+			}
 		}
 	}
 }
 
-// wordsOfVotes returns the motions, elections and candidates of m, one to a line.
-func wordsOfVotes(m *meeting.Meeting) string {
-	var lines []string
-	for _, t := range m.Elections {
-		lines = append(lines, t.Name, t.Official)
+// offersByNewText returns the indexes of the offers that change each text, by that text with all its
+// matches replaced. It omits the secretary's own text, which no vote has.
+func (p *plan) offersByNewText() map[string][]int {
+	found := map[string][]int{}
+	for i, o := range p.offers {
+		if o.group == text.ReplaceOwnText {
+			continue
+		}
+		for _, e := range o.effects {
+			now := name.NormalizeText(p.query.ReplaceAt(e.was, p.find(e.was), p.with))
+			found[now] = append(found[now], i)
+		}
 	}
-	for _, r := range m.Rounds {
-		lines = append(append(lines, r.Subject), meeting.Names(r.Candidates)...)
-	}
-	return strings.Join(lines, "\n")
+	return found
 }
 
 // excerpts returns each change in e between its neighbouring words, as in "for [500 → 550] pounds".
@@ -118,12 +131,10 @@ func joinCloseChanges(pieces []worddiff.Piece) []worddiff.Piece {
 
 // describeTerm returns the title of each document that the term changes, and below it those changes.
 func (p *plan) describeTerm() (lines []string) {
-	m, with := p.c.Meeting, *p.c.Meeting
-	with.HouseStyle.Terms = append(slices.Clip(m.HouseStyle.Terms), p.term())
-
+	m, with := p.c.Meeting, paper.WithTerm(p.c.Meeting, p.term())
 	for _, k := range paper.Kinds() {
 		var changes []string
-		for _, e := range differences(reflect.ValueOf(k.Build(m)), reflect.ValueOf(k.Build(&with))) {
+		for _, e := range differences(reflect.ValueOf(k.Build(m)), reflect.ValueOf(k.Build(with))) {
 			for _, excerpt := range e.excerpts() {
 				if line := "  " + excerpt; !slices.Contains(changes, line) {
 					changes = append(changes, line)

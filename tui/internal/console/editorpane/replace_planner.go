@@ -37,7 +37,9 @@ func (x planner) plan(reason string, isTicked func(change) bool) *plan {
 // planSources is like plan, but leaves the secretary's own text as it is.
 func (x planner) planSources(reason string, isTicked func(change) bool) *plan {
 	p := &plan{c: x.c, buffer: x.buffer, after: x.c.Meeting.AsOf(x.c.Meeting.Head().Seq)}
-	p.chooser = chooser{replacement: x.replacement, find: x.query.Finder(), isTicked: isTicked}
+	p.chooser = chooser{
+		replacement: x.replacement, find: x.query.Finder(), isTicked: isTicked, offerAt: map[change]int{},
+	}
 
 	p.replaceNames(reason)
 	p.replaceInMotions()
@@ -55,17 +57,16 @@ func (x planner) planAllowedChanges() (_ *plan, refusal error) {
 		return p, nil
 	}
 
-	refused := x.plansOfSingleChanges(p.offers, func(p *plan) bool { return p.err != nil })
-	allowed := x.plan(reasonToCome, func(c change) bool { return refused[c] == nil })
-	allowed.offers = slices.DeleteFunc(allowed.offers, func(o offer) bool { return refused[o.change] != nil })
+	refused := x.refusedChanges(p.offers)
+	allowed := x.plan(reasonToCome, func(c change) bool { return !refused[c] })
+	allowed.offers = slices.DeleteFunc(allowed.offers, func(o offer) bool { return refused[o.change] })
 	return allowed, p.err
 }
 
-// plansOfSingleChanges returns the plan of each offer that is enough to make hasEffect true. It skips
-// the secretary's own text. A common name has hundreds of offers, few of which have an effect, so it
-// tries halves of them at a time.
-func (x planner) plansOfSingleChanges(offers []offer, hasEffect func(*plan) bool) map[change]*plan {
-	found := map[change]*plan{}
+// refusedChanges returns the offers that the meeting would refuse even alone. It skips the secretary's own
+// text. A common name has hundreds of offers, few of which are refused, so it tries half of them at a time.
+func (x planner) refusedChanges(offers []offer) map[change]bool {
+	refused := map[change]bool{}
 	offers = slices.DeleteFunc(slices.Clone(offers), func(o offer) bool { return o.group == text.ReplaceOwnText })
 	for half := range slices.Chunk(offers, max(1, (len(offers)+1)/2)) {
 		p := x.planSources(reasonToCome, func(c change) bool {
@@ -73,12 +74,12 @@ func (x planner) plansOfSingleChanges(offers []offer, hasEffect func(*plan) bool
 		})
 
 		switch {
-		case !hasEffect(p):
+		case p.err == nil:
 		case len(half) == 1:
-			found[half[0].change] = p
+			refused[half[0].change] = true
 		default:
-			maps.Copy(found, x.plansOfSingleChanges(half, hasEffect))
+			maps.Copy(refused, x.refusedChanges(half))
 		}
 	}
-	return found
+	return refused
 }

@@ -275,3 +275,16 @@ func TestReplaceAll_PreviewsNoteOnRenamedElection(t *testing.T) {
 	s.WantNot("Other matches")
 	s.Press("f4").WantMinutes("“Panel” was first recorded as “Committee”.")
 }
+
+func TestReplaceAll_PreviewsNoteOnlyUnderWinnersName(t *testing.T) {
+	s := threeRivals(1, false).started(t, meeting.RollCallVote)
+	s.lines("2", "2", "2", "2", "1", "1", "1")
+	s.declare(0)
+
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+f", "Ben Birch", "tab", "Zed Other", "ctrl+a")
+	s.Want("The minutes will add: “Zed Other” was first recorded as")
+
+	s.Press("esc", "ctrl+f", "ctrl+u", "Cy Cedar", "tab", "ctrl+u", "Zed Other", "ctrl+a")
+	s.Want("Cy Cedar → Zed Other")
+	s.WantNot("The minutes will add")
+}

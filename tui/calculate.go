@@ -49,7 +49,7 @@ func (a *App) detachedContext() *ui.Context {
 	m, drafts := c.Meeting.AsOf(c.Meeting.Head().Seq), maps.Clone(a.ledger.Drafts)
 	return &ui.Context{
 		Frame: c.ForMeeting(m), Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
-		NewID:   c.NewID,
+		VisibleToRoom: c.VisibleToRoom, NewID: c.NewID,
 		Draft:   func(key string) string { return drafts[key] },
 		Entries: sync.OnceValue(func() []paper.Section { return workspace.SectionsOf(m) }),
 	}

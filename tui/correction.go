@@ -41,7 +41,7 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 func (a *App) actionsDuringCorrection(c *ui.Context) menu.Grouped {
 	return menu.Grouped{
 		menu.Meeting: {
-			a.nextStepAction(c), a.undoAction(c), c.CorrectAction(a.screens.Correction), history.OpenAction(c),
+			a.nextStepAction(c), a.undoAction(c), c.CorrectAction(a.screens.Correction), history.OpenAction(),
 		},
 		menu.Program: {
 			a.helpAction(), a.menuAction(),

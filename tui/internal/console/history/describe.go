@@ -12,6 +12,8 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // A describer formats events as text. Each event has a short summary of its
@@ -65,18 +67,26 @@ func describeAllEvents(c *ui.Context) []describedEvent {
 	return rows
 }
 
+// openWithEvents returns a request that describes all events, and then opens the dialog that build returns.
+// It describes them in the background, because that replays the meeting once more for each undo.
+func openWithEvents(build func(*ui.Context, []describedEvent) dialog.Dialog) ui.Calculate {
+	return func(c *ui.Context) request.Request {
+		events := describeAllEvents(c)
+		return ui.WithContext(func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: build(c, events)} })
+	}
+}
+
 // DescribeEvent returns a short description of an event, followed by its time.
 // The event is identified by its sequence number.
-func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description string) {
+func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) string {
+	if event < 1 || event > len(m.Trail()) {
+		return ""
+	}
+
 	f = f.ForMeeting(m) // the meeting's time format may differ from the start screen's
-	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
-		if s.Event.Seq == uint64(event) {
-			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, current: m}
-			description = ui.JoinParts(name.Capitalise(d.summarise(s)),
-				f.WithRealTimes().FormatTime(listedTime(m, s.Event)))
-		}
-	})
-	return description
+	s, before := m.Trail()[event-1], m.AsOf(uint64(event-1))
+	d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, current: m}
+	return ui.JoinParts(name.Capitalise(d.summarise(s)), f.WithRealTimes().FormatTime(listedTime(m, s.Event)))
 }
 
 // listedTime returns the time that a list of events shows for e: when it

@@ -41,12 +41,13 @@ type eventRow struct {
 
 // OpenAction returns the action that opens the history. It is available on
 // every screen.
-func OpenAction(c *ui.Context) ui.Action {
-	return ui.DialogAction([]string{"f3"}, text.HistoryOpen, nil, func() dialog.Dialog { return newDialog(c) })
+func OpenAction() ui.Action {
+	open := func() request.Request { return openWithEvents(newDialog) }
+	return ui.Action{Keys: []string{"f3"}, Command: text.HistoryOpen, Do: open}
 }
 
-// newDialog returns the history dialog for the open meeting.
-func newDialog(c *ui.Context) dialog.Dialog {
+// newDialog returns the history dialog for the events of the open meeting.
+func newDialog(c *ui.Context, events []describedEvent) dialog.Dialog {
 	h := &Dialog{
 		search:     dialog.NewSearchInput(),
 		groups:     append([]lang.Text{text.HistoryAll}, text.EventGroups()...),
@@ -68,7 +69,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 	}
 
 	revised := revisedStatuses(c.Meeting)
-	for _, event := range slices.Backward(describeAllEvents(c)) {
+	for _, event := range slices.Backward(events) {
 		r := eventRow{describedEvent: event, entryLocale: entryLocale(c, event.Event)}
 		switch {
 		case isPartOfOther(event.Body):

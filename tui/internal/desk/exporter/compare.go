@@ -12,26 +12,27 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// compareBefore returns the request of write. If one of the named documents disagrees with another,
+// compareBefore returns a request that leads to write. If one of the named documents disagrees with another,
 // or lacks an edit, the secretary first sees how.
-func compareBefore(c *ui.Context, documents []string, write ui.WithContext) request.Request {
-	all := minutes.EditedResults(c, c.Meeting, documents)
-	if all == nil {
-		return write(c)
-	}
-
-	public := all
-	if c.Meeting.Public() != c.Meeting {
-		isConfidential := func(kind string) bool { return kind == paper.ConfidentialKind }
-		public = minutes.EditedResults(c, c.Meeting, slices.DeleteFunc(slices.Clone(documents), isConfidential))
-	}
-	reader := dialog.NewReader(c.T(text.EditedResultsTitle), func(f widget.Frame) []string {
-		if f.HidesNotes {
-			return editedResultLines(f, public)
+func compareBefore(documents []string, write request.Request) ui.Calculate {
+	return func(c *ui.Context) request.Request {
+		all := minutes.EditedResults(c, c.Meeting, documents)
+		if all == nil {
+			return write
 		}
-		return editedResultLines(f, all)
-	})
-	return ui.OpenDialog{Dialog: dialog.NewPreview(reader, text.EditedResultsExport, write)}
+
+		public := all
+		if at := slices.Index(documents, paper.ConfidentialKind); at >= 0 && c.Meeting.Public() != c.Meeting {
+			public = minutes.EditedResults(c, c.Meeting, slices.Delete(slices.Clone(documents), at, at+1))
+		}
+		reader := dialog.NewReader(c.T(text.EditedResultsTitle), func(f widget.Frame) []string {
+			if f.HidesNotes {
+				return editedResultLines(f, public)
+			}
+			return editedResultLines(f, all)
+		})
+		return ui.OpenDialog{Dialog: dialog.NewPreview(reader, text.EditedResultsExport, write)}
+	}
 }
 
 // editedResultLines returns the screen lines that compare each result with the record.

@@ -12,23 +12,35 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/story"
 )
 
-// A meetingSize says how large a generated meeting is.
-type meetingSize struct{ members, candidates, items, words int }
+// A meetingSize says how large a generated meeting is. The number of items also decides those of the
+// motions and actions. Every fifth slip is put right by a correction, and the others by an undo.
+type meetingSize struct{ members, candidates, items, words, slips int }
 
 var (
-	usualSize    = meetingSize{members: 15, candidates: 4, items: 8, words: 1000}
-	congressSize = meetingSize{members: 500, candidates: 60, items: 30, words: 20000}
+	usualSize    = meetingSize{members: 15, candidates: 4, items: 8, words: 1000, slips: 5}
+	congressSize = meetingSize{members: 500, candidates: 60, items: 30, words: 20000, slips: 30}
 )
 
-// grownSizes has two meetings with up to four times the input of the congress. The candidates grow
-// apart from the members, because the marks on the ballot papers are their product.
-var grownSizes = map[string]meetingSize{
-	"meeting":    {members: 2000, candidates: 60, items: 120, words: 80000},
-	"candidates": {members: 500, candidates: 240, items: 30, words: 20000},
+// grown returns s with four times as many of each of the named parts, which are separated by commas.
+func (s meetingSize) grown(tb testing.TB, parts string) meetingSize {
+	counts := map[string]*int{
+		"members": &s.members, "candidates": &s.candidates, "items": &s.items, "words": &s.words, "slips": &s.slips,
+	}
+	for part := range strings.SplitSeq(parts, ",") {
+		if counts[part] == nil {
+			tb.Fatalf("a meeting has no %q", part)
+		}
+		*counts[part] *= 4
+	}
+	return s
 }
+
+// corrections returns the number of slips that are not undone.
+func (s meetingSize) corrections() int { return s.slips / 5 }
 
 // seats returns the number of candidates who can win.
 func (s meetingSize) seats() int { return s.candidates * 3 / 4 }
@@ -96,7 +108,8 @@ type generator struct {
 var meetingStates = []string{"planned", "running", "counting", "mirrored", "closed", "signed", "home"}
 
 // prepareMeetings returns a meeting in each of meetingStates. It has a roll call, debates with
-// motions and actions, a confidential item, and an election by ballot papers.
+// motions and actions, a confidential item, an election by ballot papers, undos,
+// corrections and reworded results.
 func prepareMeetings(tb testing.TB, l lang.Lang, size meetingSize) map[string]preparedMeeting {
 	g := &generator{
 		vocabulary: vocabularies[l], tb: tb, size: size, random: rand.New(rand.NewPCG(1, 2)),
@@ -116,7 +129,7 @@ func prepareMeetings(tb testing.TB, l lang.Lang, size meetingSize) map[string]pr
 		if record := advance[state]; record != nil {
 			record()
 		}
-		prepared[state] = preparedMeeting{g.backend.Clone(), g.clock, g.backend.Replay(tb, story.MeetingID), g}
+		prepared[state] = preparedMeeting{g.backend.Clone(), g.clock, g.replay(), g}
 	}
 	prepared["mirrored"].backend.Settings["one-screen"] = []byte("on")
 	return prepared
@@ -167,6 +180,9 @@ func (g *generator) plan(l lang.Lang) {
 	g.setup.Elections = []meeting.NewElection{election}
 
 	g.addPeople()
+	for i := 1; i < g.size.items-3; i += 2 {
+		g.setup.Items[i].Who = g.anyMember().Name
+	}
 	g.record(meeting.NewMeetingEvents(g.setup, meeting.ConciseMinutes)...)
 }
 
@@ -174,8 +190,8 @@ func (g *generator) addPeople() {
 	isTaken := map[string]bool{}
 	for len(g.setup.Units) < g.size.members {
 		middle := g.oneOf(g.nameParts[1])
-		if len(g.setup.Units) >= congressSize.members { // three parts make too few names
-			middle += " " + g.oneOf(g.nameParts[2])
+		if len(g.setup.Units) >= congressSize.members { // a larger meeting needs more names
+			middle = g.oneOf(g.nameParts[2])
 		}
 
 		parts := g.oneOf(g.nameParts[0]) + " " + middle + " " + g.oneOf(g.nameParts[2])
@@ -220,6 +236,23 @@ func (g *generator) debate() {
 		}
 	}
 	g.record(bodies...)
+	g.correctNames()
+	g.rewordResults()
+}
+
+// rewordResults adds a sentence to the generated report of each motion, one edit at a time.
+func (g *generator) rewordResults() {
+	var edits []meeting.Body
+	for _, s := range paper.MinutesSections(g.replay()) {
+		for _, e := range s.Entries {
+			if e.IsResult && len(e.GeneratedLines) > 0 {
+				own := meeting.EntryEdit{Key: e.Key}
+				own.Lines, own.Was = append(slices.Clone(e.GeneratedLines), g.paragraph()), e.GeneratedLines
+				edits = append(edits, meeting.MinutesEdited{Entries: []meeting.EntryEdit{own}})
+			}
+		}
+	}
+	g.record(edits...)
 }
 
 // minutesOf returns an edit that writes at least the given number of words under item.
@@ -254,7 +287,7 @@ func (g *generator) motion(id meeting.ID) []meeting.Body {
 }
 
 func (g *generator) declare(round meeting.ID) {
-	m := g.backend.Replay(g.tb, story.MeetingID)
+	m := g.replay()
 	declared, err := m.Declare(m.Round(round), "")
 	if err != nil {
 		g.tb.Fatal(err)
@@ -278,7 +311,40 @@ func (g *generator) count() {
 		meeting.ItemBegun{Item: story.ItemID(g.size.items - 2)},
 		meeting.RoundOpened{ID: "r1", Election: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: g.size.members})
-	g.record(append(bodies, g.papers(g.size.members-papersLeft)...)...)
+	g.record(bodies...)
+	g.record(g.withUndos(g.papers(g.size.members - papersLeft))...)
+}
+
+// withUndos returns the ballot papers that come next in the record, with further ones that are undone at once.
+func (g *generator) withUndos(papers []meeting.Body) (bodies []meeting.Body) {
+	head, undos := g.replay().Head().Seq, g.size.slips-g.size.corrections()
+	for some := range slices.Chunk(papers, (len(papers)+undos-1)/undos) {
+		bodies = append(append(bodies, some...), some[0])
+		bodies = append(bodies, meeting.Undone{Seq: head + uint64(len(bodies))})
+	}
+	return bodies
+}
+
+func (g *generator) replay() *meeting.Meeting { return g.backend.Replay(g.tb, story.MeetingID) }
+
+// correctNames records a correction for each of the last few members' names.
+func (g *generator) correctNames() {
+	for i := range g.size.corrections() {
+		m := g.replay()
+		old, draft := m.Units[len(m.Units)-1-i].Name, revise.New(m, "")
+		draft.Respell(func(s string) string {
+			if s == old {
+				return s + "h"
+			}
+			return s
+		})
+
+		correction, err := draft.Build()
+		if err != nil {
+			g.tb.Fatal(err)
+		}
+		g.record(correction)
+	}
 }
 
 // papers returns n ballot papers, most of which mark the first candidates.
@@ -300,4 +366,4 @@ func (g *generator) close() {
 	g.record(meeting.ItemBegun{Item: story.ItemID(g.size.items - 1)}, meeting.Closed{Draft: true})
 }
 
-func (g *generator) sign() { g.record(paper.Sign(g.backend.Replay(g.tb, story.MeetingID))...) }
+func (g *generator) sign() { g.record(paper.Sign(g.replay())...) }

@@ -9,6 +9,7 @@ import (
 	"path"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"runtime/pprof"
 	"slices"
 	"testing"
@@ -28,7 +29,7 @@ import (
 var (
 	slowestCount = flag.Int("slowest", 10, "the number of steps that the benchmark prints")
 	onlyCommands = flag.String("commands", "", "time only the commands that match")
-	grownPart    = flag.String("grow", "", `compare the congress with four times its "meeting" or "candidates"`)
+	grownPart    = flag.String("grow", "", "compare the congress with four times these parts, such as members,words")
 )
 
 // BenchmarkEveryCommand runs every command of the menu, types in and answers its dialogs, and undoes it.
@@ -43,12 +44,11 @@ var (
 // profile, the labels "command", "key" and "size" mark the timed work; see -tagfocus in go tool pprof.
 func BenchmarkEveryCommand(b *testing.B) {
 	useIdleEditor(b)
+	defer debug.SetGCPercent(debug.SetGCPercent(100)) // as in the real program; package seeded raises it for tests
+
 	small, large := usualSize, congressSize
 	if *grownPart != "" {
-		small, large = congressSize, grownSizes[*grownPart]
-	}
-	if large == (meetingSize{}) {
-		b.Fatalf("-grow cannot be %q", *grownPart)
+		small, large = congressSize, congressSize.grown(b, *grownPart)
 	}
 
 	var steps []comparedStep

@@ -143,7 +143,11 @@ func (w *Writer) NumberPresentAtVoteSentence(r *meeting.Round) string {
 // a quorum. It returns false if the attendance is not fully known, or if the
 // quorum is not a simple count of members.
 func (w *Writer) LackedQuorumAt(r *meeting.Round) bool {
-	q := w.QuorumAt(VoteTime(r), r.Item)
+	return w.hadTooFewVoters(r, w.QuorumAt(VoteTime(r), r.Item))
+}
+
+// hadTooFewVoters is like [Writer.LackedQuorumAt], given the quorum q at the vote r.
+func (w *Writer) hadTooFewVoters(r *meeting.Round, q meeting.Quorum) bool {
 	return q.IsSimpleCountOfMembers() && !r.Unknown.Any() && !q.MetBy(r.Present) &&
 		!w.M.IsEnteredLaterWithoutAttendance()
 }
@@ -151,8 +155,8 @@ func (w *Writer) LackedQuorumAt(r *meeting.Round) bool {
 // LackedQuorumFor reports whether the documents must say that the vote r had no quorum. Unlike
 // [Writer.LackedQuorumAt], it covers every kind of quorum.
 func (w *Writer) LackedQuorumFor(r *meeting.Round) bool {
-	if r.Stated == nil && w.QuorumAt(VoteTime(r), r.Item).IsSimpleCountOfMembers() {
-		return w.LackedQuorumAt(r) // its voters were counted, and some may have left since
+	if q := w.QuorumAt(VoteTime(r), r.Item); r.Stated == nil && q.IsSimpleCountOfMembers() {
+		return w.hadTooFewVoters(r, q) // its voters were counted, and some may have left since
 	}
 	return w.lackedQuorumDuring(VoteTime(r), r.Item)
 }

@@ -119,13 +119,24 @@ func (w *writer) minutesEntriesBeforeVotes(item meeting.ID) []Entry {
 	return withoutEmptyEntries(entries)
 }
 
+// votesUnder returns the votes that are reported under an agenda item, in order.
+func (w *writer) votesUnder(item meeting.ID) []*meeting.Round {
+	if len(w.votesByItem) == 0 {
+		for _, r := range w.M.Rounds {
+			under := w.votes.ReportedUnder(r)
+			w.votesByItem[under] = append(w.votesByItem[under], r)
+		}
+	}
+	return w.votesByItem[item]
+}
+
 // minutesEntriesForVotes returns the passages of the minutes that report the
 // votes under an agenda item. An amendment is reported in the passage of its
 // motion.
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	var latest time.Time // elections keep their order, because one may refer to the rule of another
-	for _, r := range w.M.Rounds {
-		if r.Amends != "" || w.votes.ReportedUnder(r) != item || w.isPrintedOutsideItsItem(r) {
+	for _, r := range w.votesUnder(item) {
+		if r.Amends != "" || w.isPrintedOutsideItsItem(r) {
 			continue
 		}
 		entries = append(entries, w.minutesEntriesForElectionHeading(r)...)

@@ -44,6 +44,10 @@ func (w *Writer) findUniquePerson(match func(meeting.Person) bool) (meeting.Pers
 // (director), not "GIÁM ĐỐC SỞ" (director of the department).
 func officeWithoutOrganisation(office string, info meeting.Info) string {
 	office = name.Normalize(office)
+	if !strings.Contains(office, " ") {
+		return office
+	}
+
 	for at, organisation := 0, name.Fold(IssuerName(info))+" "; at < len(office); at++ {
 		if office[at] != ' ' || !standaloneOfficePattern().MatchString(office[:at]) {
 			continue
@@ -84,7 +88,7 @@ func (w *Writer) inferHeadOffice() string {
 	for _, u := range w.M.Units {
 		offices = append(offices, u.Sent().Office)
 	}
-	for _, office := range offices {
+	for _, office := range slices.Compact(offices) {
 		part := leaderOfficePattern().FindStringSubmatch(officeWithoutOrganisation(office, w.M.Info))
 		if part != nil && part[3] == "" {
 			return UpperFirst(part[2])

@@ -134,7 +134,10 @@ func (w *Writer) headName() string {
 			return o.Person.Name
 		}
 	}
-	if p, ok := w.findUniquePerson(w.isHeadByOffice); ok && !w.Settings.Persons {
+	if w.Settings.Persons {
+		return ""
+	}
+	if p, ok := w.findUniquePerson(w.isHeadByOffice); ok {
 		return p.Name
 	}
 	return ""

@@ -469,9 +469,10 @@ func visitStrings(v reflect.Value, stringType reflect.Type, visit func(string)) 
 	case reflect.Pointer, reflect.Interface:
 		visitStrings(v.Elem(), stringType, visit)
 	case reflect.Slice:
+		// Skip long lists without such strings, such as the marks of a ballot paper and the voters of a vote.
 		element := v.Type().Elem()
-		isNumber := element.Kind() <= reflect.Complex128                           // such as the marks of a ballot paper
-		isOtherString := element.Kind() == reflect.String && element != stringType // such as the voters of a vote
+		isNumber := element.Kind() <= reflect.Complex128
+		isOtherString := element.Kind() == reflect.String && element != stringType
 		if isNumber || isOtherString {
 			return
 		}

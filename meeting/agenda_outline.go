@@ -119,10 +119,18 @@ func (m *Meeting) endOfSubItems(index int) (end int) {
 	return end
 }
 
+// indexOfItem returns the index in m.Items of it, or of the item that it is a copy of.
+func (m *Meeting) indexOfItem(it *Item) int {
+	if at := slices.Index(m.Items, it); at >= 0 { // much quicker than comparing IDs
+		return at
+	}
+	return indexByID(m.Items, it.ID)
+}
+
 // ItemWithSubItems returns an item followed by its sub-items on every level.
 // The caller must not modify the slice.
 func (m *Meeting) ItemWithSubItems(it *Item) []*Item {
-	from := m.positionOf(it.ID)
+	from := m.indexOfItem(it)
 	return slices.Clip(m.Items[from:m.endOfSubItems(from)])
 }
 
@@ -141,7 +149,7 @@ func (m *Meeting) Parent(it *Item) *Item {
 	if it.Level == 1 {
 		return nil
 	}
-	for _, earlier := range slices.Backward(m.Items[:m.positionOf(it.ID)]) {
+	for _, earlier := range slices.Backward(m.Items[:m.indexOfItem(it)]) {
 		if earlier.Level < it.Level {
 			return earlier
 		}

@@ -130,7 +130,7 @@ func (b ProgrammeSet) apply(m *Meeting, _ Event) {
 
 // precedesOpening reports whether it is in the programme only, like every item before it.
 func (m *Meeting) precedesOpening(it *Item) bool {
-	return it.Slot.ProgrammeOnly && !slices.ContainsFunc(m.Items[:m.positionOf(it.ID)], isMinutedItem)
+	return it.Slot.ProgrammeOnly && !slices.ContainsFunc(m.Items[:m.indexOfItem(it)], isMinutedItem)
 }
 
 func isMinutedItem(it *Item) bool { return !it.Slot.ProgrammeOnly }
@@ -140,14 +140,14 @@ func (m *Meeting) isPassedBreak(it *Item) bool {
 	if !it.Slot.ProgrammeOnly {
 		return false
 	}
-	return m.precedesOpening(it) || !earliestStartTime(m.Items[m.positionOf(it.ID)+1:]).IsZero()
+	return m.precedesOpening(it) || !earliestStartTime(m.Items[m.indexOfItem(it)+1:]).IsZero()
 }
 
 // isBreakAhead reports whether the running meeting will pause for it, an item in the
 // programme only, and then go on to other business.
 func (m *Meeting) isBreakAhead(it *Item) bool {
 	isBusiness := func(later *Item) bool { return isMinutedItem(later) && m.IsWaiting(later) }
-	return m.Phase() == Running && !m.isPassedBreak(it) && slices.ContainsFunc(m.Items[m.positionOf(it.ID):], isBusiness)
+	return m.Phase() == Running && !m.isPassedBreak(it) && slices.ContainsFunc(m.Items[m.indexOfItem(it):], isBusiness)
 }
 
 // eventsToCopyProgramme returns the event payload, if any is needed, that gives each

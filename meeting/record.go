@@ -80,7 +80,7 @@ type Meeting struct {
 	Heads          *Heads     // next year's heads; nil until announced
 	Ceremony       Ceremony   // prepared in advance, and not yet a fact
 	PledgeWitness  string     // as the secretary typed it; empty if she named nobody
-	itemPositions  map[ID]int // see positionOf; never modified in place
+	itemPositions  map[ID]int // see indexItems; never modified in place
 	chosenItem     ID         // set only in a view from UnderItem
 	storedPlan     []PlanRow  // see BusinessPlaced; never modified in place
 	storesPlan     bool

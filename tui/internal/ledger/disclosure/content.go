@@ -145,7 +145,8 @@ func passagesReplaced(m *meeting.Meeting, lines []string) map[uint64][]meeting.E
 	for _, s := range m.Trail() {
 		edit, _ := s.Body.(meeting.MinutesEdited)
 		for _, e := range edit.Entries {
-			if before := s.Event.Seq - 1; hasLine[e.Key] {
+			if hasLine[e.Key] {
+				before := s.Event.Seq - 1
 				replaced[before] = append(replaced[before], e.Key)
 			}
 

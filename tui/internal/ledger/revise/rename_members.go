@@ -22,7 +22,8 @@ func (d *Draft) keepFormerNames(before []meeting.Entry) {
 			changes = append(changes, restoreNames(&d.Entries[i+added], before[i], isListed)...)
 		}
 
-		if last := end + added - 1; changes != nil {
+		if changes != nil {
+			last := end + added - 1
 			seq, at := d.Entries[last].Event.Seq, d.TimeOf(last)
 			newEntry := func(b meeting.Body) meeting.Entry { return d.newEntry(b, seq, at) }
 			d.insert(last+1, slice.Map(changes, newEntry)...)

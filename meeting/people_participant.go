@@ -90,8 +90,9 @@ func (m *Meeting) membersNamedIn(text string) (members []*Unit) {
 	return members
 }
 
-// findParticipant returns the first person named in text whom both functions accept, and
-// reports whether there is exactly one. It ignores people without a name. It
+// findParticipant returns the first person whom both functions accept, and
+// reports whether there is exactly one. hasName must accept only names that
+// occur in text, in any case. It ignores people without a name. It
 // searches the members' representatives and substitutes, then the guests, then
 // the officers, and stops at the first group with a match.
 func (m *Meeting) findParticipant(

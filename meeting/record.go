@@ -187,8 +187,10 @@ func (m *Meeting) Apply(e Event) error {
 		return asVersionError(e, err)
 	}
 	if revised, ok := s.Body.(Revised); ok {
+		changes := m.history.resultChanges
 		revised.adopt(m, corrected, e)
 		m.addToHistory(s)
+		m.noteRebuild(changes)
 		return nil
 	}
 	m.applyStep(s)
@@ -215,8 +217,12 @@ func (m *Meeting) decodeStep(e Event, check func(b Body, at time.Time) error) (S
 // applyStep applies an event to the meeting and adds it to the history. The
 // event must already have been validated.
 func (m *Meeting) applyStep(s Step) {
+	changes := m.history.resultChanges
 	m.applyAndFollowResults(s)
 	m.addToHistory(s)
+	if rebuildsMeeting(s.Body) {
+		m.noteRebuild(changes)
+	}
 }
 
 // addToHistory adds an event that has just been applied to the history.
@@ -236,9 +242,6 @@ func (m *Meeting) addToHistory(s Step) {
 	m.arrangeTypedLines()
 	m.history.last = s.Event
 	m.history.trail = append(m.history.trail, s)
-	if rebuildsMeeting(s.Body) {
-		m.noteRebuild()
-	}
 }
 
 // Check returns an error if the rules do not allow the event b at the given
@@ -361,9 +364,9 @@ func (m *Meeting) Validate(b Body, now, occurred time.Time, device string) (Step
 // ValidateAll validates several event payloads in order, each against the state
 // that the earlier ones produce. It returns the events that would record them,
 // and a copy of m to which they have been applied. It does not change m.
-func (m *Meeting) ValidateAll(bodies []Body, at time.Time, device string) (steps []Step, after *Meeting, _ error) {
-	after = m.AsOf(m.history.last.Seq)
-	steps = make([]Step, 0, len(bodies))
+func (m *Meeting) ValidateAll(bodies []Body, at time.Time, device string) ([]Step, *Meeting, error) {
+	after := m.AsOf(m.history.last.Seq)
+	steps := make([]Step, 0, len(bodies))
 	for _, b := range bodies {
 		s, err := after.Validate(b, at, at, device)
 		if err != nil {

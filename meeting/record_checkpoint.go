@@ -26,11 +26,15 @@ func rebuildsMeeting(b Body) bool {
 	return false
 }
 
-// noteRebuild adds a checkpoint if one is due. The last event must have rebuilt m.
-func (m *Meeting) noteRebuild() {
+// noteRebuild adds a checkpoint if one is due. The last event must have rebuilt m, and
+// earlierChanges must be the log of changed results before that event.
+//
+// If the event logged a change, the checkpoint waits for the next rebuild. Until then the
+// logged result shares memory with the live vote, which later events modify.
+func (m *Meeting) noteRebuild(earlierChanges []ResultChange) {
 	h := &m.history
 	h.workSinceCheckpoint += len(h.done) + len(m.Units)
-	if h.workSinceCheckpoint >= checkpointInterval {
+	if h.workSinceCheckpoint >= checkpointInterval && slices.Equal(h.resultChanges, earlierChanges) {
 		h.addCheckpoint()
 	}
 }

@@ -18,17 +18,31 @@ func withoutCheckpoints(m *Meeting) Meeting {
 	return plain
 }
 
+// makeCheckpointDue lets the next rebuild add a checkpoint, although the meeting is small.
+func (r *harness) makeCheckpointDue() { r.m.history.workSinceCheckpoint = checkpointInterval }
+
 // wantEveryStateOfRecord checks that each earlier state of r.m equals a replay of its events from the start.
 func (r *harness) wantEveryStateOfRecord() {
 	r.t.Helper()
+	var seqs []uint64
 	replayed := &Meeting{}
 	for _, e := range r.events {
+		if e.Seq%3 == 0 {
+			seqs = append(seqs, e.Seq)
+		}
 		if err := replayed.Apply(e); err != nil {
 			r.t.Fatalf("event %d: %v", e.Seq, err)
 		}
 		if got := r.m.AsOf(e.Seq); !reflect.DeepEqual(withoutCheckpoints(got), withoutCheckpoints(replayed)) {
 			r.t.Fatalf("the state after %s (%d) is\n%s\nwant\n%s", e.Kind, e.Seq, dumpJSON(got), dumpJSON(replayed))
 		}
+	}
+
+	for then := range r.m.StatesAfter(slices.Values(seqs)) {
+		if !reflect.DeepEqual(withoutCheckpoints(then), withoutCheckpoints(r.m.AsOf(seqs[0]))) {
+			r.t.Fatalf("StatesAfter differs from AsOf at event %d", seqs[0])
+		}
+		seqs = seqs[1:]
 	}
 }
 
@@ -43,9 +57,8 @@ func TestAsOf_NeverReturnsStaleStateFromCheckpoint(t *testing.T) {
 			if d.upTo(2) == 0 {
 				kinds = rebuilding
 			}
-			if b, err := d.tryRandomEvent(kinds); err == nil && rebuildsMeeting(b) {
-				d.r.m.history.addCheckpoint() // the meeting is too small to need any
-			}
+			d.r.makeCheckpointDue()
+			_, _ = d.tryRandomEvent(kinds)
 		}
 
 		// A copy must share nothing that its further events change.
@@ -56,6 +69,30 @@ func TestAsOf_NeverReturnsStaleStateFromCheckpoint(t *testing.T) {
 		}
 		d.r.wantEveryStateOfRecord()
 	})
+}
+
+func TestAsOf_StartsAtCheckpointAfterManyUndos(t *testing.T) {
+	r := newHarnessAt(t, "called")
+	for range checkpointInterval / len(r.m.InForce()) {
+		r.do(DecisionMade{"slip", "Mua máy"})
+		r.do(Undone{r.m.Head().Seq})
+	}
+
+	if len(r.m.history.checkpoints) == 0 {
+		t.Error("the meeting has no checkpoint")
+	}
+}
+
+func TestAsOf_SharesNoChangedResultWithLiveVote(t *testing.T) {
+	r, _ := putThreeMotionsTogether(t)
+	r.do(TotalsEntered{"r1", handTotals(4, 0)})
+	r.declare("r1")
+	r.do(Closed{Draft: true})
+
+	r.makeCheckpointDue()
+	r.revise(replacing(TotalsEntered{"r1", handTotals(3, 1)}))
+	r.do(MotionCorrected{Round: "r1", Texts: []TextCorrection{{"Mua máy", "Mua máy in"}}})
+	r.wantEveryStateOfRecord()
 }
 
 func TestAddCheckpoint_KeepsFewThatAreSpreadOverRecord(t *testing.T) {

@@ -160,8 +160,10 @@ func (m *Meeting) Prepared() *Meeting {
 		return m
 	}
 	before := &Meeting{history: m.history}
+
+	// Lines that were typed before the opening count, because an entry may refer to their people or actions.
 	before.history.facts.changes = filter(m.history.facts.changes, func(c factChange) bool {
-		return c.revision != nil || c.seq < m.history.done[begun].Event.Seq // an entry may refer to a typed member
+		return c.revision != nil || c.seq < m.history.done[begun].Event.Seq
 	})
 	before.rebuild(slices.Clip(m.history.done[:begun]))
 	if m.takesGivenTimes() { // a page gets its title and date after it opens

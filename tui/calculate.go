@@ -47,6 +47,10 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 func (a *App) detachedContext() *ui.Context {
 	c := a.screenContext()
 	m, drafts := c.Meeting.AsOf(c.Meeting.Head().Seq), maps.Clone(a.ledger.Drafts)
+	if c.Meeting.IsRedacted() { // an assistant's device has only the public view
+		m = m.Public()
+	}
+
 	return &ui.Context{
 		Frame: c.ForMeeting(m), Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
 		VisibleToRoom: c.VisibleToRoom, NewID: c.NewID,

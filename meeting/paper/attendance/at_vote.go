@@ -155,8 +155,10 @@ func (w *Writer) hadTooFewVoters(r *meeting.Round, q meeting.Quorum) bool {
 // LackedQuorumFor reports whether the documents must say that the vote r had no quorum. Unlike
 // [Writer.LackedQuorumAt], it covers every kind of quorum.
 func (w *Writer) LackedQuorumFor(r *meeting.Round) bool {
-	if q := w.QuorumAt(VoteTime(r), r.Item); r.Stated == nil && q.IsSimpleCountOfMembers() {
-		return w.hadTooFewVoters(r, q) // its voters were counted, and some may have left since
+	if r.Stated == nil {
+		if q := w.QuorumAt(VoteTime(r), r.Item); q.IsSimpleCountOfMembers() {
+			return w.hadTooFewVoters(r, q) // its voters were counted, and some may have left since
+		}
 	}
 	return w.lackedQuorumDuring(VoteTime(r), r.Item)
 }

@@ -2,6 +2,7 @@ package minutes
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -29,7 +30,7 @@ func (w *writer) acceptOldWordings(sections []Section) {
 				continue
 			}
 
-			// A passage may depend on other items, as for the number of its annex.
+			// A passage may depend on other items, as on the one that describes a combined ballot paper.
 			if e := generatedEntry(alone(), p.Key); e != nil && slices.Equal(e.GeneratedLines, p.GeneratedLines) {
 				p.item = s.ID.AgendaItemID()
 			}
@@ -39,14 +40,33 @@ func (w *writer) acceptOldWordings(sections []Section) {
 		}
 	}
 
-	for then := range w.M.StatesAfter(maps.Keys(rewordedBy)) {
-		earlier := w.newEarlierMinutes(then)
-		for _, p := range rewordedBy[then.Head().Seq] {
-			if w.isStillTrue(p, earlier) {
-				p.otherWordings = append(p.otherWordings, p.wording.Was)
-			}
+	accept := func(p rewordedPassage) { p.otherWordings = append(p.otherWordings, p.wording.Was) }
+	readAfter := map[uint64][]rewordedPassage{}
+	for earlier, p := range w.earlierMinutesOf(rewordedBy) {
+		switch then := earlier.entry(p); {
+		case then == nil:
+		case then.generatedWordsMatch(p.GeneratedLines):
+			seq := w.beforeLastChange(earlier.w.M.Head().Seq)
+			readAfter[seq] = append(readAfter[seq], p)
+		case p.generatedWordsMatch(w.respelt(then.GeneratedLines, earlier.w.M.Units, p.Lines)):
+			accept(p)
 		}
 	}
+
+	// Another device may have changed the record while the secretary typed.
+	for earlier, p := range w.earlierMinutesOf(readAfter) {
+		if read := earlier.entry(p); read == nil || !read.generatedWordsMatch(p.wording.Was) {
+			accept(p)
+		}
+	}
+}
+
+// beforeLastChange returns the number of the event before the last one, up to seq, that is not an edit of the minutes.
+func (w *writer) beforeLastChange(seq uint64) uint64 {
+	for seq > 1 && isEdit(w.M.Trail()[seq-1]) {
+		seq--
+	}
+	return seq - 1
 }
 
 // firstEditBasedOn returns the number of the first event that reworded a passage whose generated
@@ -58,29 +78,6 @@ func (w *writer) firstEditBasedOn(key meeting.EntryKey, seen []string) uint64 {
 		}
 	}
 	return 0
-}
-
-// isStillTrue reports whether p has the same facts as in earlier, the minutes when it was reworded.
-func (w *writer) isStillTrue(p rewordedPassage, earlier earlierMinutes) bool {
-	then := earlier.entry(p)
-	switch {
-	case then == nil:
-		return false
-	case !then.generatedWordsMatch(p.GeneratedLines):
-		return p.generatedWordsMatch(w.respelt(then.GeneratedLines, earlier.w.M.Units, p.Lines))
-	}
-
-	// Another device may have changed the record while the secretary typed.
-	edit, trail := earlier.w.M.Head(), w.M.Trail()
-	last := edit.Seq
-	for last > 1 && isEdit(trail[last-1]) {
-		last--
-	}
-	if last == 1 || trail[last-1].Event.Seat == edit.Seat {
-		return true
-	}
-	read := w.newEarlierMinutes(w.M.AsOf(last - 1)).entry(p)
-	return read == nil || !read.generatedWordsMatch(p.wording.Was)
 }
 
 // respelt returns lines, which were generated for the given members, with their present names.
@@ -107,20 +104,33 @@ type earlierMinutes struct {
 	whole func() []Section
 }
 
-// newEarlierMinutes returns the minutes of then, an earlier state of the meeting of w.
-func (w *writer) newEarlierMinutes(then *meeting.Meeting) earlierMinutes {
-	withTerms := *then
-	withTerms.HouseStyle.Terms = w.M.HouseStyle.Terms
-
+// earlierMinutesOf yields each of the passages, with the minutes after the event under whose number it is listed.
+func (w *writer) earlierMinutesOf(passages map[uint64][]rewordedPassage) iter.Seq2[earlierMinutes, rewordedPassage] {
 	mode := w.mode
 	mode.isEarlier = true
-	earlier := newWriterInMode(&withTerms, mode)
-	return earlierMinutes{earlier, sync.OnceValue(earlier.buildSections)}
+
+	return func(yield func(earlierMinutes, rewordedPassage) bool) {
+		for state := range w.M.StatesAfter(maps.Keys(passages)) {
+			then := *state
+			then.HouseStyle.Terms = w.M.HouseStyle.Terms
+			earlier := newWriterInMode(&then, mode)
+			whole := sync.OnceValue(earlier.buildSections)
+
+			for _, p := range passages[then.Head().Seq] {
+				if !yield(earlierMinutes{earlier, whole}, p) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // entry returns the earlier form of p, or nil if there was none. It builds the whole minutes only if
 // it must, because a change of style affects every reworded passage.
 func (h earlierMinutes) entry(p rewordedPassage) *Entry {
+	if h.w.M.Head().Seq == 0 {
+		return nil
+	}
 	if e := generatedEntry(h.w.generateAlone(p.item), p.Key); e != nil {
 		return e
 	}

@@ -93,3 +93,13 @@ func TestWarnings_AfterNewTermFlagOnlyPassagesWhoseFactsChanged(t *testing.T) {
 	h.WantWarning("vote/paint", minutes.NoWarning).WantWarning("vote/oars", minutes.RecordChanged).
 		WantWarning("vote/roof", minutes.NoWarning)
 }
+
+func TestWarnings_FlagRewordingOfTextThatHadJustChanged(t *testing.T) {
+	const vote = "vote/spend"
+	h := clubAtAccounts(t).Vote("spend", "That £1,500 be spent", 4, 1)
+	read := meeting.EntryWording{Lines: []string{"Agreed."}, Was: h.Entry(vote).GeneratedLines}
+
+	h.Now(meeting.RoundVoided{Round: "spend", Reason: "Miscounted"})
+	h.Now(meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: vote, EntryWording: read}}})
+	h.WantWarning(vote, minutes.RecordChanged)
+}

@@ -3,6 +3,7 @@ package revise_test
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -254,5 +255,23 @@ func TestRespell_CorrectsManyNamesAtOnce(t *testing.T) {
 	created, _ := r.InForce()[0].Body.(meeting.Created)
 	if first := created.Units; first[0].Name != "Ann Ash" || first[1].Name != "Bob Birch" {
 		t.Errorf("the members were listed as %+v", first)
+	}
+}
+
+func TestRespell_RenamesEachCopyOnce(t *testing.T) {
+	action := meeting.NewAction{ID: "a1", Text: "Paint", Owner: "Le An and Le Anh"}
+	r := newRecord(t, meeting.ActionGiven{NewAction: action},
+		meeting.GuestAdded{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Le An"}}},
+		meeting.GuestAdded{Guest: meeting.Guest{ID: "g2", Person: meeting.Person{Name: "Le Anh"}}})
+
+	d := revise.New(r.Meeting, "")
+	d.Respell(func(name string) string { return strings.Replace(name, "Le An", "Le Anh", 1) })
+	b, err := d.Build()
+	r.must(err)
+	r.add(b)
+
+	got := []string{r.Guests[0].Person.Name, r.Guests[1].Person.Name, r.Actions[0].Owner}
+	if want := []string{"Le Anh", "Le Anhh", "Le Anh and Le Anhh"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

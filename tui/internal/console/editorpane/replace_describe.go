@@ -65,11 +65,11 @@ func (p *plan) attachNotes() {
 }
 
 // offersByNewText returns the indexes of the offers that change each text, by that text with all its
-// matches replaced. It omits the secretary's own text, which no vote has.
+// matches replaced. It omits the secretary's own text and the house style, which no vote has.
 func (p *plan) offersByNewText() map[string][]int {
 	found := map[string][]int{}
 	for i, o := range p.offers {
-		if o.group == text.ReplaceOwnText {
+		if o.group == text.ReplaceOwnText || o.group == text.ReplaceTerms {
 			continue
 		}
 		for _, e := range o.effects {

@@ -288,3 +288,17 @@ func TestReplaceAll_PreviewsNoteOnlyUnderWinnersName(t *testing.T) {
 	s.Want("Cy Cedar → Zed Other")
 	s.WantNot("The minutes will add")
 }
+
+func TestReplaceAll_PreviewsNoNoteUnderTerm(t *testing.T) {
+	c := threeRivals(1, false)
+	s := c.open(t)
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+f", "Committee", "tab", "Secretary", "ctrl+a", "f4", "esc")
+	c.start(s, meeting.RollCallVote)
+	s.lines("1", "1", "1", "1", "2", "2", "2")
+	s.declare(0)
+
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+f", "ctrl+u", "Secretary", "tab", "ctrl+u", "Clerk", "ctrl+a")
+	s.Want(text.ReplaceTerms[lang.English])
+	notes := strings.Count(s.ScreenAsProse(), "The minutes will add")
+	s.Assert(notes == 1, "the note appears %d times", notes)
+}

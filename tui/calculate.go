@@ -12,6 +12,11 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
+// A calculation is a [ui.Calculate] in progress.
+type calculation struct {
+	then request.Batch // follows its result, as when F4 tracks the dialog that it opens
+}
+
 // calculate runs r in the background, and then handles its result as if r had run at once. If the meeting
 // has changed meanwhile, the result could overwrite that change. It then runs r again in the event loop, so
 // that tellers who keep entering ballot papers cannot delay it for ever.
@@ -19,6 +24,7 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 	c, answered, isClicked := a.detachedContext(), a.dialogs.Answered(), a.mouse.clicked
 	head, rehearsal := a.ledger.M.Head().Hash, a.rehearsal
 
+	started := &calculation{}
 	finish := func(result request.Request) tea.Cmd {
 		// Input stops waiting after a time, so the secretary may have left. A rehearsal has the meeting's ID.
 		if a.ledger.M == nil || a.ledger.ID != c.MeetingID || a.rehearsal != rehearsal {
@@ -30,14 +36,15 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 
 		a.mouse.clicked = isClicked
 		defer func() { a.mouse.clicked = false }()
+		result = request.Batch{result, started.then}
 		return a.dialogs.WithAnswered(answered, func() tea.Cmd { return a.handle(result) })
 	}
 
-	a.isCalculating = true
+	a.calculation = started
 	return a.read(func() tea.Msg {
 		result := r(c)
 		return request.Run(func() tea.Cmd {
-			a.isCalculating = false
+			a.calculation = nil
 			return a.saves.WhenIdle(request.Run(func() tea.Cmd { return finish(result) }))
 		})
 	})

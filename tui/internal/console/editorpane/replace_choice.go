@@ -43,7 +43,14 @@ type chooser struct {
 	offerAt  map[change]int // indexes of offers
 	names    name.Index[source]
 	motions  []source
+	causes   []cause
 	replaced int // the number of ticked matches so far
+}
+
+// A cause is a ticked change, with the new form of a text that it helps to change.
+type cause struct {
+	change
+	now string
 }
 
 // A source is a name, or a line of a motion. Its copies in later texts follow its tick.
@@ -67,11 +74,15 @@ func (ch *chooser) rewrite(group lang.Text, s string) string {
 		}
 	}
 
+	now := ch.query.ReplaceAt(s, ticked, ch.with)
 	for _, owner := range owners {
 		ch.offer(owner, effect{s, ch.query.ReplaceAt(s, byOwner[owner], ch.with)})
+		if group != text.ReplaceOwnText && group != text.ReplaceTerms && ch.isTicked(owner) { // a vote may have s
+			ch.causes = append(ch.causes, cause{owner, name.NormalizeText(now)})
+		}
 	}
 	ch.replaced += len(ticked)
-	return ch.query.ReplaceAt(s, ticked, ch.with)
+	return now
 }
 
 // rewriteField is like rewrite for a field of the record, which has no spare spaces and must not

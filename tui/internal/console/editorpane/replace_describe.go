@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
 	"thuky/meeting/paper/votes"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -37,44 +37,40 @@ func (p *plan) addedNotes() []votes.WordingNote {
 	return slices.DeleteFunc(minutes.AllWordingNotes(p.after), isKnown)
 }
 
-// attachNotes gives each note that p adds to the offers that change its words. If no offer changes
-// exactly those words, as in several motions that were voted on together, it looks for their parts.
-func (p *plan) attachNotes() {
-	notes := p.addedNotes()
-	if len(notes) == 0 {
-		return
+// attachNotes gives each offer of p the notes that its tick alone adds to the minutes. Most notes have one
+// cause, such as a winner's name. It plans a change alone only if that shares a note with another.
+func (x planner) attachNotes(p *plan) {
+	notes := map[change][]string{}
+	isShared := map[change]bool{}
+	for _, note := range p.addedNotes() {
+		causes := p.causesOf(note)
+		for _, c := range causes {
+			notes[c], isShared[c] = append(notes[c], note.Text), isShared[c] || len(causes) > 1
+		}
 	}
 
-	byNewText := p.offersByNewText()
-	for _, note := range notes {
-		owners := byNewText[note.Words]
-		if owners == nil {
-			for part, offers := range byNewText {
-				if strings.Contains(note.Words, part) {
-					owners = append(owners, offers...)
-				}
-			}
+	for i, o := range p.offers {
+		if isShared[o.change] {
+			alone := x.planSources(reasonToCome, func(c change) bool { return c == o.change })
+			notes[o.change] = slice.Map(alone.addedNotes(), func(n votes.WordingNote) string { return n.Text })
 		}
-
-		for _, i := range owners {
-			if o := &p.offers[i]; !slices.Contains(o.notes, note.Text) {
-				o.notes = append(o.notes, note.Text)
-			}
-		}
+		p.offers[i].notes = slices.Compact(notes[o.change])
 	}
 }
 
-// offersByNewText returns the indexes of the offers that change each text, by that text with all its
-// matches replaced. It omits the secretary's own text and the house style, which no vote has.
-func (p *plan) offersByNewText() map[string][]int {
-	found := map[string][]int{}
-	for i, o := range p.offers {
-		if o.group == text.ReplaceOwnText || o.group == text.ReplaceTerms {
-			continue
+// causesOf returns the changes that give the words of note their new form. If no text has exactly those
+// words, as in several motions that were voted on together, it returns the changes to their parts.
+func (p *plan) causesOf(note votes.WordingNote) (found []change) {
+	for _, matches := range []func(words, now string) bool{
+		func(words, now string) bool { return words == now }, strings.Contains,
+	} {
+		for _, c := range p.causes {
+			if matches(note.Words, c.now) && !slices.Contains(found, c.change) {
+				found = append(found, c.change)
+			}
 		}
-		for _, e := range o.effects {
-			now := name.NormalizeText(p.query.ReplaceAt(e.was, p.find(e.was), p.with))
-			found[now] = append(found[now], i)
+		if found != nil {
+			break
 		}
 	}
 	return found

@@ -43,7 +43,8 @@ type Facts struct {
 	Now               time.Time // by the system's clock
 	Storage           Storage
 	Warning           frame.Message // a lasting problem with the storage or the clock
-	Progress          string        // of an export or other long work; "" if none is running
+	Progress          string        // of an export; "" if none is running
+	IsCalculating     bool          // keys are waiting for work in the background
 	HasMouse          bool
 	HasOutdatedPapers bool // printed ballot papers no longer match their vote
 	IsDemo            bool

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"runtime"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -27,6 +28,12 @@ func Run(backend Backend, opts Options) (ExitAction, error) {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
+
+	// A key in a congress may allocate several times the live heap, and so start as many collections.
+	// This memory counts as live, which spaces them out. It is never touched.
+	const heapFloor = 32 << 20
+	defer runtime.KeepAlive(make([]byte, heapFloor))
+
 	opts.After, opts.ExternalEditor = tea.Tick, true
 	opts.Clipboard, opts.WriteClipboard = clipboard.ReadAll, clipboard.WriteAll
 	app, err := New(backend, opts)

@@ -128,6 +128,8 @@ type history struct {
 	versions map[EntryKey][]versionPlace // see WordingHistory; its slices are never modified
 	facts    factHistory                 // those edits' changes to actions and decisions
 
+	beganWithStandardElections bool // too slow to work out for each row of the checklist
+
 	placedUnasked []ID // see Meeting.ElectionsPlacedUnasked; never modified in place
 
 	resultChanges []ResultChange // never modified in place
@@ -242,6 +244,9 @@ func (m *Meeting) addToHistory(s Step) {
 	m.arrangeTypedLines()
 	m.history.last = s.Event
 	m.history.trail = append(m.history.trail, s)
+	if len(m.history.trail) == 1 {
+		m.history.beganWithStandardElections = m.initialSetup().hasStandardElections()
+	}
 }
 
 // Check returns an error if the rules do not allow the event b at the given

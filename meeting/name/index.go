@@ -12,6 +12,9 @@ type Index[T any] struct {
 	longest int // in bytes
 }
 
+// NewIndex returns an empty index with room for n names.
+func NewIndex[T any](n int) Index[T] { return Index[T]{values: make(map[string][]T, n)} }
+
 // Add lists value under name, after any earlier values. It ignores an empty name.
 func (x *Index[T]) Add(name string, value T) {
 	if name == "" {
@@ -26,7 +29,11 @@ func (x *Index[T]) Add(name string, value T) {
 // In returns the values of each name that text contains, in the order in which they end. A name does not count
 // if it starts or ends between two letters, or with a space. If it occurs twice, so do its values.
 func (x *Index[T]) In(text string) (found []T) {
-	var starts []int // those from which a name may still reach the current place
+	if text == "" || len(x.values) == 0 {
+		return nil
+	}
+
+	starts := make([]int, 0, 16) // those from which a name may still reach the current place
 	previous := ' '
 	for at, r := range text + " " {
 		if isWithinWord := unicode.IsLetter(previous) && unicode.IsLetter(r); !isWithinWord {

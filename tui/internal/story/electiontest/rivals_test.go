@@ -302,3 +302,12 @@ func TestReplaceAll_PreviewsNoNoteUnderTerm(t *testing.T) {
 	notes := strings.Count(s.ScreenAsProse(), "The minutes will add")
 	s.Assert(notes == 1, "the note appears %d times", notes)
 }
+
+func TestReplaceAll_PreviewsNoteOfEachTickAlone(t *testing.T) {
+	s := threeRivals(1, false).open(t)
+	s.Press("f5", "To thank Ben Birch for clearing Birch Lane", "f4", "f4", "4 3 0", "f4").Declare()
+
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+f", "Birch", "tab", "Larch", "ctrl+a")
+	notes := strings.Count(s.ScreenAsProse(), "“Larch”.")
+	s.Assert(notes == 2, "%d notes quote only the new word, want one for the name and one for the motion", notes)
+}

@@ -30,6 +30,16 @@ func TestReplaceAll_KeysWaitWhileFooterShowsWork(t *testing.T) {
 	storytest.WantEntries(s, storytest.ReportItem, "Quỹ lớp còn dư")
 }
 
+func TestHistory_FooterShowsWorkInsteadOfEarlierMessage(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.AtReport())
+	s.Press("Quỷ lớp", "esc", "ctrl+f", "quỷ", "tab", "quỹ", "ctrl+a", "enter", "esc", "ctrl+z")
+
+	s.HoldCommands()
+	s.Press("f3")
+	s.WantText(text.Calculating)
+}
+
 func TestReplaceAll_KeepsEditThatArrivesMeanwhile(t *testing.T) {
 	t.Parallel()
 	machines := storytest.StartMachines(t, storytest.AtReport(), "a", "b")

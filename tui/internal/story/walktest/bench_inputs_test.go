@@ -43,7 +43,9 @@ var longInputs = []longInput{
 	}},
 	{"(paste members)", []string{"planned"}, ui.AttendanceScreen, func(w *timedWalker, g *generator) {
 		w.write("+")
-		w.pasteLines(g.size.members, func(i int) string { return g.setup.Units[i].Name + " Xyz" })
+		w.pasteLines(g.size.members, func(i int) string {
+			return fmt.Sprintf("%d\t%s Xyz\t%s", i+1, g.setup.Units[i].Name, name.Capitalise(g.phrase(4)))
+		})
 		w.moveInDialog()
 	}},
 	{"(type a full paper)", []string{"counting", "mirrored"}, ui.VoteScreen, func(w *timedWalker, g *generator) {

@@ -122,7 +122,7 @@ type areaInput struct {
 // areaResults holds the value and the picture of a text area. Each takes a pass over all its lines, which
 // may be a list of 500 members, and a frame asks for both several times.
 type areaResults struct {
-	value string // empty if it is not known
+	raw, value string // before and after cleaning; empty if they are not known
 
 	width  int
 	theme  *theme.Theme // nil if nothing has been drawn
@@ -154,7 +154,7 @@ func (in *areaInput) update(msg tea.Msg) {
 	}
 	in.m, _ = in.m.Update(msg)
 	in.m.EndSelection() // An empty selection would outlive the deletion of its line.
-	value := in.m.Value()
+	value := in.raw()
 	if norm.NFC.IsNormalString(value) {
 		return
 	}
@@ -173,7 +173,15 @@ func (in *areaInput) atEdge(by int) bool {
 	return in.m.Line() == in.m.LineCount()-1 && info.RowOffset == info.Height-1
 }
 
-func (in *areaInput) state() inputState { return inputState{in.m.Value(), in.m.Line(), in.m.Column()} }
+func (in *areaInput) state() inputState { return inputState{in.raw(), in.m.Line(), in.m.Column()} }
+
+// raw returns the text exactly as it was typed.
+func (in *areaInput) raw() string {
+	if in.derived.raw == "" {
+		in.derived.raw = in.m.Value()
+	}
+	return in.derived.raw
+}
 
 func (in *areaInput) restore(m inputState) {
 	in.derived = areaResults{}
@@ -187,7 +195,7 @@ func (in *areaInput) restore(m inputState) {
 
 func (in *areaInput) value() string {
 	if in.derived.value == "" {
-		in.derived.value = strings.TrimSpace(name.NormalizeText(in.m.Value()))
+		in.derived.value = strings.TrimSpace(name.NormalizeText(in.raw()))
 	}
 	return in.derived.value
 }

@@ -356,6 +356,9 @@ func TestAreaInput_NeverShowsStaleText(t *testing.T) {
 			f := rapid.SampledFrom(frames).Draw(t, "frame")
 			value := in.value()
 			lines, cursor := in.view(f)
+			if raw := in.state().value; raw != in.m.Value() {
+				t.Fatalf("the state has %q, want %q", raw, in.m.Value())
+			}
 
 			in.derived = areaResults{}
 			wantLines, wantCursor := in.view(f)

@@ -106,8 +106,12 @@ func (m *Meeting) IsSample(t *Election) bool {
 // hasStandardElections reports whether s has the elections and awards of a standard meeting type.
 // Older records also mark those of an organisation's own type as proposals.
 func (s Setup) hasStandardElections() bool {
+	if len(s.Elections) == 0 {
+		return false
+	}
+
 	withoutYear := func(name string) string { return strings.TrimRight(name, "0123456789") }
-	return len(s.Elections) > 0 && slices.ContainsFunc(standardTemplates(s.Info.Locale.Language), func(t Template) bool {
+	return slices.ContainsFunc(standardTemplates(s.Info.Locale.Language), func(t Template) bool {
 		t.Head, t.Deputy = s.Info.Head, s.Info.Deputy
 		isSame := func(b Ballot, n NewElection) bool {
 			standard := b.newElection(n.ID, n.Name, t.Language)

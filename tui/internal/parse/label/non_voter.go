@@ -20,12 +20,14 @@ func NonVoterMark(cell string) string {
 		clause = strings.TrimRight(clause, ": ")
 		clause = clause[strings.LastIndex(clause, ":")+1:] // "Guest: Ann Lee" is about somebody else
 
-		followsDuty := false // as in "Đón tiếp đại biểu, khách mời"
-		for part := range strings.SplitSeq(postJoiners.Replace(clause), ",") {
-			if phrase := WholeNonVoterMark(part); phrase != "" && (!followsDuty || !namesGuests(phrase)) {
+		// A duty may precede a word for guests, as in "Đón tiếp đại biểu, khách mời".
+		isDuty := func(part string) bool { return !roster.IsOffice(strings.TrimSpace(part)) }
+		parts := strings.Split(postJoiners.Replace(clause), ",")
+		for i, part := range parts {
+			phrase := WholeNonVoterMark(part)
+			if phrase != "" && (!namesGuests(phrase) || !slices.ContainsFunc(parts[:i], isDuty)) {
 				return phrase
 			}
-			followsDuty = followsDuty || !roster.IsOffice(strings.TrimSpace(part))
 		}
 	}
 
@@ -46,9 +48,12 @@ func WholeNonVoterMark(s string) string {
 
 	for from := range words {
 		for to := len(words); to > from; to-- {
-			phrase, rest := strings.Join(words[from:to], " "), slices.Concat(words[:from], words[to:])
-			isWhole := len(rest) == 0 || areQualifiers(rest)
-			if isWhole && (slices.Contains(nonVoterPhrases, phrase) || namesGuests(phrase)) {
+			if rest := slices.Concat(words[:from], words[to:]); len(rest) > 0 && !areQualifiers(rest) {
+				continue
+			}
+
+			phrase := strings.Join(words[from:to], " ")
+			if slices.Contains(nonVoterPhrases, phrase) || namesGuests(phrase) {
 				return phrase
 			}
 		}

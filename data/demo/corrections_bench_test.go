@@ -31,7 +31,7 @@ func correctedConference(b *testing.B, corrections int) (lines [][]byte) {
 				break
 			}
 		}
-		revised, _ := m.Revise(r) // Decide refuses it after an error
+		revised, _, _ := m.Revise(r) // Decide refuses it after an error
 		revised.Reason = "Misread"
 		e, err := m.Decide(revised, m.Head().At, m.Head().At, meeting.SecretarySeat)
 		if err != nil || m.Apply(e) != nil {

@@ -53,7 +53,7 @@ func respellNominee(t *testing.T, m *meeting.Meeting, name string) {
 		}
 	}
 
-	revised, err := m.Revise(revision)
+	revised, _, err := m.Revise(revision)
 	fixture.Must(t, err)
 	step, err := m.Validate(revised, m.Head().At, m.Head().At, meeting.SecretarySeat)
 	fixture.Must(t, err)

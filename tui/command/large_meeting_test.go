@@ -67,7 +67,7 @@ func meetingOfMotions(tb testing.TB, members, corrections int) []meeting.Event {
 			return ok && entered.Round == totals.Round
 		})
 		r.Entries[at].Body = totals
-		revised, err := m.Revise(r)
+		revised, _, err := m.Revise(r)
 		revised.Reason = "Mistyped"
 		record(revised, err)
 	}

@@ -133,7 +133,7 @@ func conferenceWithCorrections(b *testing.B, corrections int) []meeting.Event {
 		sealed.Marks = slices.Clone(sealed.Marks)
 		slices.Reverse(sealed.Marks)
 		first.Body = sealed
-		revised, _ := m.Revise(r) // Decide refuses it after an error
+		revised, _, _ := m.Revise(r) // Decide refuses it after an error
 		revised.Reason = "Misread"
 		e, err := m.Decide(revised, m.Head().At, m.Head().At, meeting.SecretarySeat)
 		if err != nil || m.Apply(e) != nil {

@@ -154,7 +154,23 @@ const (
 // Unlike [Minutes], it includes any confidential items of m.
 func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 	w := newMinutesWriter(m, style)
-	sections := w.buildSections()
+	sections := w.sectionsForEditor()
+	if m.Signing.IsZero() {
+		w.acceptOldWordings(sections)
+		addWarnings(m, sections)
+	}
+	return sections
+}
+
+// SectionsWithoutWarnings is like [Sections] in the style of m. It is quicker, because it compares no
+// edit with the record.
+func SectionsWithoutWarnings(m *meeting.Meeting) []Section {
+	return newMinutesWriter(m, m.MinutesStyle()).sectionsForEditor()
+}
+
+// sectionsForEditor is like buildSections, but also sets IsResult and GeneratedLines.
+func (w *writer) sectionsForEditor() []Section {
+	m, sections := w.M, w.buildSections()
 	results := map[meeting.EntryKey]bool{}
 	for _, r := range m.Rounds {
 		for _, key := range append(m.PassagesOn(r), electionHeadingKey(r)) {
@@ -167,11 +183,6 @@ func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 			e.IsResult = e.round != nil || results[e.Key]
 			e.GeneratedLines = e.generatedLines()
 		}
-	}
-
-	if m.Signing.IsZero() {
-		w.acceptOldWordings(sections)
-		addWarnings(m, sections)
 	}
 	return sections
 }

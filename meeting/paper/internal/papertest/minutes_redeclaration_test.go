@@ -74,7 +74,7 @@ func TestMinutes_OmitCorrectionsThatCancelOut(t *testing.T) {
 			revision := h.M.NewRevision()
 			totals := &revision.Entries[slices.IndexFunc(revision.Entries, isTotals)]
 			totals.Body = papertest.TotalsEvent("m", tally.Votes{Agree: agree, Disagree: 5 - agree})
-			b, err := h.M.Revise(revision)
+			b, _, err := h.M.Revise(revision)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -92,7 +92,7 @@ func rename(h *papertest.Meeting, was, now string) *papertest.Meeting {
 	}
 	revision.Entries[0].Body = created
 
-	b, err := h.M.Revise(revision)
+	b, _, err := h.M.Revise(revision)
 	if err != nil {
 		h.T.Fatal(err)
 	}

@@ -25,10 +25,11 @@ func sceneActions(c *ui.Context) []ui.Action {
 
 // scenePicker returns a list of everything that the room view can show.
 func scenePicker(c *ui.Context) dialog.Dialog {
+	pinned := roomview.PinScene(c.Meeting, roomview.Scene{}) // it reads the whole meeting, so the options share it
 	opts := []dialog.Option{
 		{
 			Label:  c.T(text.RoomFollow),
-			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
+			Detail: sceneName(c.Frame, c.Meeting, pinned.Replaced),
 			Result: ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
 		{
@@ -39,10 +40,11 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 		{Label: c.T(text.RoomPause), Result: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
 	for _, scene := range roomview.AvailableScenes(c.Meeting) {
+		pinned.Scene = scene
 		opts = append(opts,
 			dialog.Option{
 				Label:  name.Capitalise(sceneName(c.Frame, c.Meeting, scene)),
-				Result: ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
+				Result: ui.SetRoomChoice{Choice: pinned},
 			})
 	}
 	opts = append(opts, textOptions(c)...)

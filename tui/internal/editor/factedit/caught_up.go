@@ -6,7 +6,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/meeting/paper"
 	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/editor/worddiff"
 )
@@ -18,7 +17,7 @@ func DropCaughtUp(m *meeting.Meeting) (drop meeting.MinutesEdited) {
 		return drop
 	}
 
-	for _, s := range paper.MinutesSections(m) {
+	for _, s := range minutes.SectionsWithoutWarnings(m) {
 		for _, e := range s.Entries {
 			if r, ok := RewordingOf(m, e.Key); ok && e.Kind != minutes.TextEntry && r.isCaughtUpBy(e.GeneratedLines) {
 				drop.Entries = append(drop.Entries, meeting.EntryEdit{Key: e.Key})

@@ -280,8 +280,8 @@ func (d *Draft) Build() (meeting.Revised, error) {
 		return meeting.Revised{}, err
 	}
 	for {
-		b, err := d.m.Revise(d.Revision)
-		if !d.repair(err) && (err != nil || !d.refitAllVotes()) {
+		b, votes, err := d.m.Revise(d.Revision)
+		if !d.repair(err) && (err != nil || !slices.ContainsFunc(votes, d.refitToVoters)) {
 			return b, err
 		}
 	}

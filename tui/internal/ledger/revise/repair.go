@@ -35,12 +35,6 @@ func (d *Draft) repair(err error) bool {
 	return isRepeat || lostSubject
 }
 
-// refitAllVotes applies refitToVoters to every vote, and reports whether any changed.
-func (d *Draft) refitAllVotes() bool {
-	after, err := d.m.Past(meeting.Revision{Entries: d.Entries, AsHeld: d.AsHeld}, d.m.Head().Seq+1, d.m.Head().At)
-	return err == nil && slices.ContainsFunc(after.Rounds, d.refitToVoters)
-}
-
 // refitToVoters makes the figures of r that nobody counted follow a corrected number of voters.
 // It reports whether it changed the draft.
 func (d *Draft) refitToVoters(r *meeting.Round) bool {

@@ -138,7 +138,6 @@ func newAreaInput(value string, height int, table bool) *areaInput {
 	m.SetHeight(height)
 	m.SetWidth(60)
 	m.SetValue(value)
-	m.MoveToEnd()
 	return &areaInput{m: m, minHeight: height, table: table}
 }
 
@@ -202,8 +201,7 @@ func (in *areaInput) value() string {
 
 func (in *areaInput) setValue(s string) {
 	in.derived = areaResults{}
-	in.m.SetValue(s)
-	in.m.MoveToEnd()
+	in.m.SetValue(s) // this leaves the cursor at the end, and wraps no line before the width is known
 }
 
 func (in *areaInput) height() int { return in.minHeight }

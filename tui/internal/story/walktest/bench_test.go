@@ -39,6 +39,7 @@ var (
 // A step is one key. Its time is the processor time of Update and View, for the key and for each message
 // that follows from it. The target is 100 ms. Background commands do not count, although later keys
 // may wait for them, so the longest are printed apart. The backend writes no files.
+// With a flag such as -benchtime 5x, each time is the median of that many runs.
 //
 // To time one language and state, use a pattern such as -bench EveryCommand/en/closed. In a
 // profile, the labels "command", "key" and "size" mark the timed work; see -tagfocus in go tool pprof.
@@ -88,10 +89,12 @@ type comparedStep struct {
 
 // compareMeetings times every command in both meetings, and returns the steps of the congress.
 func compareMeetings(b *testing.B, sc scenario, usual, congress preparedMeeting) (steps []comparedStep) {
-	var inUsual, inCongress map[timedStep]time.Duration
+	var usualRuns, congressRuns []map[timedStep]time.Duration
 	for b.Loop() {
-		inUsual, inCongress = timeCommands(b, sc, usual), timeCommands(b, sc, congress)
+		usualRuns = append(usualRuns, timeCommands(b, sc, usual))
+		congressRuns = append(congressRuns, timeCommands(b, sc, congress))
 	}
+	inUsual, inCongress := medians(usualRuns), medians(congressRuns)
 
 	for step, took := range inCongress {
 		steps = append(steps, comparedStep{step, sc.name, inUsual[step], took})
@@ -100,6 +103,23 @@ func compareMeetings(b *testing.B, sc scenario, usual, congress preparedMeeting)
 	maps.DeleteFunc(inCongress, func(s timedStep, _ time.Duration) bool { return s.key == inBackground })
 	b.ReportMetric(milliseconds(slices.Max(slices.Collect(maps.Values(inCongress)))), "ms/slowest-step")
 	return steps
+}
+
+// medians returns the median time of each step in the runs that have it.
+func medians(runs []map[timedStep]time.Duration) map[timedStep]time.Duration {
+	all := map[timedStep][]time.Duration{}
+	for _, run := range runs {
+		for step, took := range run {
+			all[step] = append(all[step], took)
+		}
+	}
+
+	middle := map[timedStep]time.Duration{}
+	for step, times := range all {
+		slices.Sort(times)
+		middle[step] = times[len(times)/2]
+	}
+	return middle
 }
 
 func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }

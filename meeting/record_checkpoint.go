@@ -69,6 +69,13 @@ func (h history) clone() history {
 	return h
 }
 
+// CopyLater returns a function that builds a copy of m as it is now. That function may run in
+// another goroutine, while m changes.
+func (m *Meeting) CopyLater() func() *Meeting {
+	record := &Meeting{history: history{last: m.Head(), trail: m.Trail(), checkpoints: m.history.checkpoints}}
+	return func() *Meeting { return record.AsOf(record.Head().Seq) }
+}
+
 // advance brings earlier, an empty or earlier state of the meeting, to its state after the event numbered
 // seq. It starts from the last checkpoint on the way, if there is one.
 func (h *history) advance(earlier *Meeting, seq uint64) {

@@ -63,7 +63,7 @@ func TestAsOf_NeverReturnsStaleStateFromCheckpoint(t *testing.T) {
 
 		// A copy must share nothing that its further events change.
 		copied := generator{t, new(*d.r)}
-		copied.r.m, copied.r.events = d.r.m.AsOf(d.r.m.Head().Seq), slices.Clone(d.r.events)
+		copied.r.m, copied.r.events = d.r.m.CopyLater()(), slices.Clone(d.r.events)
 		for range 10 {
 			_, _ = copied.tryRandomEvent(append(rebuilding, "minutes-edited/1", "item-begun/1"))
 		}

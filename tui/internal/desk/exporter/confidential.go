@@ -41,7 +41,7 @@ type Mover struct {
 
 // A moverJob is the work for one state of a meeting.
 type moverJob struct {
-	meeting   *meeting.Meeting // a copy
+	meeting   func() *meeting.Meeting // builds a copy
 	onlyFinds bool
 }
 
@@ -89,7 +89,7 @@ func (v *Mover) queueIfChanged(m *meeting.Meeting) {
 		textSize = len(strings.Join(m.Texts(), ""))
 	}
 	if !slices.Equal(parts, v.parts) || textSize < v.textSize {
-		v.waiting = append(v.waiting, moverJob{m.AsOf(m.Head().Seq), isOpening})
+		v.waiting = append(v.waiting, moverJob{m.CopyLater(), isOpening})
 	}
 	v.first, v.head, v.parts, v.items, v.textSize = first, m.Head().Hash, parts, items, textSize
 }
@@ -110,9 +110,9 @@ func (v *Mover) run(job moverJob) ui.WithContext {
 	var moved lang.Text
 	var err error
 	if job.onlyFinds {
-		err = v.files.FindConfidentialExports(job.meeting)
+		err = v.files.FindConfidentialExports(job.meeting())
 	} else {
-		moved, err = v.files.MoveConfidentialExports(job.meeting)
+		moved, err = v.files.MoveConfidentialExports(job.meeting())
 	}
 
 	return func(c *ui.Context) request.Request { return v.report(c, moved, err) }

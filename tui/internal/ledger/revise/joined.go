@@ -125,7 +125,12 @@ func restoreText(m *meeting.Meeting, steps []meeting.Step, fromSeq, toSeq uint64
 	if !isEdit {
 		return nil, nil
 	}
-	now, from, to := textIn(m, edit), textIn(m.AsOf(fromSeq), edit), textIn(m.AsOf(toSeq), edit)
+
+	now, to := textIn(m, edit), textIn(m.AsOf(toSeq), edit)
+	from := now
+	if fromSeq < m.Head().Seq {
+		from = textIn(m.AsOf(fromSeq), edit)
+	}
 
 	for i, e := range now.Entries {
 		if !slices.Equal(e.Lines, from.Entries[i].Lines) && !slices.Equal(e.Lines, to.Entries[i].Lines) {

@@ -201,7 +201,8 @@ func (in *areaInput) value() string {
 
 func (in *areaInput) setValue(s string) {
 	in.derived = areaResults{}
-	in.m.SetValue(s) // this leaves the cursor at the end, and wraps no line before the width is known
+	in.m.Reset()
+	in.m.InsertString(s) // SetValue would wrap every line before the width is known
 }
 
 func (in *areaInput) height() int { return in.minHeight }

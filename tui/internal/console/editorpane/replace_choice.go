@@ -63,22 +63,31 @@ type source struct {
 // rewrite returns s, a text in the given group, with its ticked matches replaced.
 func (ch *chooser) rewrite(group lang.Text, s string) string {
 	matches, own := ch.find(s), change{group, s}
+	if len(matches) == 0 {
+		return s
+	}
+
 	var ticked [][]int
 	var owners []change
-	byOwner := map[change][][]int{}
+	byOwner, copies := map[change][][]int{}, ch.copiesIn(own)
 	for _, at := range matches {
-		owner := ch.ownerOf(own, at)
-		owners, byOwner[owner] = append(owners, owner), append(byOwner[owner], at)
+		owner := ownerOf(own, at, copies)
+		if byOwner[owner] == nil {
+			owners = append(owners, owner)
+		}
+		byOwner[owner] = append(byOwner[owner], at)
 		if ch.isTicked(owner) {
 			ticked = append(ticked, at)
 		}
 	}
 
 	now := ch.query.ReplaceAt(s, ticked, ch.with)
+	recorded := name.NormalizeText(now)
+	mayBeVotedOn := group != text.ReplaceOwnText && group != text.ReplaceTerms // only such words get a note
 	for _, owner := range owners {
 		ch.offer(owner, effect{s, ch.query.ReplaceAt(s, byOwner[owner], ch.with)})
-		if group != text.ReplaceOwnText && group != text.ReplaceTerms && ch.isTicked(owner) { // a vote may have s
-			ch.causes = append(ch.causes, cause{owner, name.NormalizeText(now)})
+		if mayBeVotedOn && ch.isTicked(owner) {
+			ch.causes = append(ch.causes, cause{owner, recorded})
 		}
 	}
 	ch.replaced += len(ticked)
@@ -116,18 +125,37 @@ func (ch *chooser) rewriteSource(group lang.Text, s string) string {
 	return now
 }
 
-// ownerOf returns the change whose tick decides the match at in the text of own. That is the
-// longest name around the match, or else a motion, or else own.
-func (ch *chooser) ownerOf(own change, at []int) change {
-	owner := source{change: own}
+// A sourceCopy is a place where a text repeats a source.
+type sourceCopy struct {
+	source
+	start, end int // in bytes
+}
+
+// copiesIn returns the places where the text of own repeats a source of another group, names first.
+func (ch *chooser) copiesIn(own change) (copies []sourceCopy) {
 	for _, s := range append(ch.names.In(own.was), ch.motions...) {
-		covers := func(place []int) bool {
-			isCopy := s.group != text.ReplaceNames || own.was[place[0]:place[1]] == s.words
-			return isCopy && place[0] <= at[0] && at[1] <= place[1]
+		if s.group == own.group {
+			continue
 		}
-		isBetter := owner.words == "" || (s.group == owner.group && len(s.words) > len(owner.words))
-		if s.group != own.group && isBetter && slices.ContainsFunc(s.find(own.was), covers) {
-			owner = s
+		for _, at := range s.find(own.was) {
+			if s.group != text.ReplaceNames || own.was[at[0]:at[1]] == s.words { // a name keeps its capitals
+				copies = append(copies, sourceCopy{s, at[0], at[1]})
+			}
+		}
+	}
+	return copies
+}
+
+// ownerOf returns the change whose tick decides the match at in the text of own, which has the given
+// copies. That is the longest name around the match, or else a motion, or else own.
+func ownerOf(own change, at []int, copies []sourceCopy) change {
+	owner := source{change: own}
+	for _, c := range copies {
+		if at[0] < c.start || c.end < at[1] {
+			continue
+		}
+		if owner.words == "" || (c.group == owner.group && len(c.words) > len(owner.words)) {
+			owner = c.source
 		}
 	}
 	return owner.change

@@ -37,40 +37,54 @@ func (p *plan) addedNotes() []votes.WordingNote {
 	return slices.DeleteFunc(minutes.AllWordingNotes(p.after), isKnown)
 }
 
+// maxPlannedAlone limits the changes that attachNotes plans one by one, because each plan replays the meeting.
+const maxPlannedAlone = 8
+
 // attachNotes gives each offer of p the notes that its tick alone adds to the minutes. Most notes have one
-// cause, such as a winner's name. It plans a change alone only if that shares a note with another.
+// cause, such as a winner's name. A change that shares a note, such as one of two names in a motion, needs a
+// plan of its own. If too many do, the preview announces their shared notes without quoting them.
 func (x planner) attachNotes(p *plan) {
 	notes := map[change][]string{}
 	isShared := map[change]bool{}
 	for _, note := range p.addedNotes() {
 		causes := p.causesOf(note)
+		if len(causes) == 1 {
+			notes[causes[0]] = append(notes[causes[0]], note.Text)
+			continue
+		}
 		for _, c := range causes {
-			notes[c], isShared[c] = append(notes[c], note.Text), isShared[c] || len(causes) > 1
+			isShared[c] = true
 		}
 	}
 
 	for i, o := range p.offers {
-		if isShared[o.change] {
+		own := notes[o.change]
+		switch {
+		case !isShared[o.change]:
+		case len(isShared) > maxPlannedAlone:
+			own = append(own, p.c.T(text.ReplaceSharedNote))
+		default:
 			alone := x.planSources(reasonToCome, func(c change) bool { return c == o.change })
-			notes[o.change] = slice.Map(alone.addedNotes(), func(n votes.WordingNote) string { return n.Text })
+			own = slice.Map(alone.addedNotes(), func(n votes.WordingNote) string { return n.Text })
 		}
-		p.offers[i].notes = slices.Compact(notes[o.change])
+		p.offers[i].notes = slices.Compact(own)
 	}
 }
 
 // causesOf returns the changes that give the words of note their new form. If no text has exactly those
 // words, as in several motions that were voted on together, it returns the changes to their parts.
-func (p *plan) causesOf(note votes.WordingNote) (found []change) {
-	for _, matches := range []func(words, now string) bool{
-		func(words, now string) bool { return words == now }, strings.Contains,
-	} {
-		for _, c := range p.causes {
-			if matches(note.Words, c.now) && !slices.Contains(found, c.change) {
-				found = append(found, c.change)
-			}
-		}
-		if found != nil {
-			break
+func (p *plan) causesOf(note votes.WordingNote) []change {
+	if whole := p.changesWhere(func(now string) bool { return now == note.Words }); whole != nil {
+		return whole
+	}
+	return p.changesWhere(func(now string) bool { return strings.Contains(note.Words, now) })
+}
+
+// changesWhere returns, once each, the ticked changes that help to give a text a new form that matches.
+func (p *plan) changesWhere(matches func(now string) bool) (found []change) {
+	for _, c := range p.causes {
+		if matches(c.now) && !slices.Contains(found, c.change) {
+			found = append(found, c.change)
 		}
 	}
 	return found

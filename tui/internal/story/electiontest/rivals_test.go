@@ -311,3 +311,19 @@ func TestReplaceAll_PreviewsNoteOfEachTickAlone(t *testing.T) {
 	notes := strings.Count(s.ScreenAsProse(), "“Larch”.")
 	s.Assert(notes == 2, "%d notes quote only the new word, want one for the name and one for the motion", notes)
 }
+
+func TestReplaceAll_AnnouncesNoteThatManyTicksShare(t *testing.T) {
+	s := threeRivals(1, false).open(t)
+	var names []string
+	for _, first := range strings.Fields("Al Bo Cal Dee Eve Fay Gil Hal Ida") {
+		guest := meeting.Guest{ID: meeting.ID(strings.ToLower(first)), Person: meeting.Person{Name: first + " Gorse"}}
+		s.Send(ui.RecordOf(meeting.GuestAdded{Guest: guest}))
+		names = append(names, guest.Person.Name)
+	}
+	s.Press("f5", "To thank "+strings.Join(names, ", "), "f4", "f4", "4 3 0", "f4").Declare()
+
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+f", "Gorse", "tab", "Larch", "ctrl+a")
+	s.Want("The minutes will add: a note that words were corrected")
+	s.WantNot("The corrected part is")
+	s.Press("f4").WantMinutes("To thank Al Larch, Bo Larch", "The corrected part is “Larch, Bo Larch")
+}

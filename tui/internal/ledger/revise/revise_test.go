@@ -275,3 +275,31 @@ func TestRespell_RenamesEachCopyOnce(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestRename_KeepsNameThatAnotherPersonGaveUp(t *testing.T) {
+	guest := func(id meeting.ID, name, office string) meeting.Guest {
+		return meeting.Guest{ID: id, Person: meeting.Person{Name: name, Office: office}}
+	}
+	r := newRecord(t,
+		meeting.GuestAdded{Guest: guest("g1", "Le An", "Clerk")},
+		meeting.GuestAdded{Guest: guest("g2", "Le An", "Auditor")},
+		meeting.GuestAdded{Guest: guest("g3", "Le Anh", "Mayor")},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Paint", Owner: "Le Anh, Mayor"}},
+		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a2", Text: "Mow", Owner: "Le An, Clerk"}})
+	before := revise.NamesOf(r.Meeting)
+	r.add(meeting.GuestChanged{Guest: guest("g3", "Le Oanh", "Mayor")},
+		meeting.GuestChanged{Guest: guest("g1", "Le Anh", "Clerk")})
+
+	d := revise.New(r.Meeting, "")
+	d.Rename(revise.FindRenames(before, r.Meeting)...)
+	b, err := d.Build()
+	r.must(err)
+	r.add(b)
+
+	got := []string{
+		r.Guests[0].Person.Name, r.Guests[1].Person.Name, r.Guests[2].Person.Name, r.Actions[0].Owner, r.Actions[1].Owner,
+	}
+	if want := []string{"Le Anh", "Le An", "Le Oanh", "Le Oanh, Mayor", "Le Anh, Clerk"}; !slices.Equal(got, want) {
+		t.Errorf("the guests and owners are %q, want %q", got, want)
+	}
+}

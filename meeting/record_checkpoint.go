@@ -70,10 +70,17 @@ func (h history) clone() history {
 }
 
 // CopyLater returns a function that builds a copy of m as it is now. That function may run in
-// another goroutine, while m changes.
+// another goroutine, while m changes. The copy of a view from [Meeting.Public] is such a view too.
 func (m *Meeting) CopyLater() func() *Meeting {
 	record := &Meeting{history: history{last: m.Head(), trail: m.Trail(), checkpoints: m.history.checkpoints}}
-	return func() *Meeting { return record.AsOf(record.Head().Seq) }
+	isRedacted := m.IsRedacted()
+	return func() *Meeting {
+		whole := record.AsOf(record.Head().Seq)
+		if isRedacted {
+			return whole.Public()
+		}
+		return whole
+	}
 }
 
 // advance brings earlier, an empty or earlier state of the meeting, to its state after the event numbered

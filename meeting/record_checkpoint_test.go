@@ -71,6 +71,30 @@ func TestAsOf_NeverReturnsStaleStateFromCheckpoint(t *testing.T) {
 	})
 }
 
+func TestCopyLater_IgnoresLaterEvents(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(DecisionMade{"first", "Mua máy"})
+	later, want := r.m.CopyLater(), r.m.AsOf(r.m.Head().Seq)
+
+	r.makeCheckpointDue()
+	r.do(Undone{r.m.Head().Seq})
+	r.do(DecisionMade{"second", "Thuê máy"})
+
+	if got := later(); !reflect.DeepEqual(got, want) {
+		t.Errorf("the copy is\n%s\nwant\n%s", dumpJSON(got), dumpJSON(want))
+	}
+}
+
+func TestCopyLater_KeepsPublicViewRedacted(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(DecisionMade{"secret", "Mua máy"})
+	r.do(ConfidentialitySet{Item: "i2", Confidential: true})
+
+	if copied := r.m.Public().CopyLater()(); !copied.IsRedacted() || copied.Decision("secret") != nil {
+		t.Error("the copy of a public view has a confidential decision")
+	}
+}
+
 func TestAsOf_StartsAtCheckpointAfterManyUndos(t *testing.T) {
 	r := newHarnessAt(t, "called")
 	for range checkpointInterval / len(r.m.InForce()) {

@@ -44,7 +44,9 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 	return a.read(func() tea.Msg {
 		result := r(c)
 		return request.Run(func() tea.Cmd {
-			a.calculation = nil
+			if a.calculation == started { // another may have begun after input stopped waiting
+				a.calculation = nil
+			}
 			return a.saves.WhenIdle(request.Run(func() tea.Cmd { return finish(result) }))
 		})
 	})
@@ -53,11 +55,7 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 // detachedContext returns the context for a [ui.Calculate]. It shares nothing that the event loop modifies.
 func (a *App) detachedContext() *ui.Context {
 	c := a.screenContext()
-	m, drafts := c.Meeting.AsOf(c.Meeting.Head().Seq), maps.Clone(a.ledger.Drafts)
-	if c.Meeting.IsRedacted() { // an assistant's device has only the public view
-		m = m.Public()
-	}
-
+	m, drafts := c.Meeting.CopyLater()(), maps.Clone(a.ledger.Drafts)
 	return &ui.Context{
 		Frame: c.ForMeeting(m), Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
 		VisibleToRoom: c.VisibleToRoom, NewID: c.NewID,

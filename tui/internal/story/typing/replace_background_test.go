@@ -1,11 +1,15 @@
 package typing_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -101,4 +105,31 @@ func TestCalculate_FrameReadsCopyOfMeeting(t *testing.T) {
 	if got.Frame != got.ForMeeting(got.Meeting) {
 		t.Error("the frame formats times from the open meeting, which the event loop modifies")
 	}
+}
+
+func TestCalculate_LaterRequestsOfBatchFollowResult(t *testing.T) {
+	t.Parallel()
+	var order []int
+	step := func(n int) request.Request { return request.Call(func() { order = append(order, n) }) }
+	calculate := func(result ...request.Request) request.Request {
+		return ui.Calculate(func(*ui.Context) request.Request { return request.Batch(result) })
+	}
+
+	story.Open(t, storytest.AtReport()).Send(request.Batch{
+		step(1), request.Batch{calculate(step(2), calculate(step(3)), step(4)), step(5)}, calculate(), step(6),
+	})
+	if !slices.Equal(order, []int{1, 2, 3, 4, 5, 6}) {
+		t.Errorf("the steps ran in the order %v", order)
+	}
+}
+
+func TestCalculate_PanicLeavesFooterToLaterWork(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) { o.OnPanic = func(error, []byte) {} })
+	s.Send(ui.Calculate(func(*ui.Context) request.Request { panic("test") }))
+	s.Press("esc")
+
+	s.HoldCommands()
+	s.Send(request.Batch{ui.Notify{Text: "Đang đọc tệp"}, request.Await(func() tea.Msg { return nil })})
+	s.Want("Đang đọc tệp")
 }

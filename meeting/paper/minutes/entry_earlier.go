@@ -61,7 +61,8 @@ func (w *writer) acceptOldWordings(sections []Section) {
 	}
 }
 
-// beforeLastChange returns the number of the event before the last one, up to seq, that is not an edit of the minutes.
+// beforeLastChange finds the last event up to seq that is not an edit of the minutes. It returns the number of
+// the event before that one.
 func (w *writer) beforeLastChange(seq uint64) uint64 {
 	for seq > 1 && isEdit(w.M.Trail()[seq-1]) {
 		seq--

@@ -117,11 +117,16 @@ func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (reques
 	if err := c.check(b, now); err != nil {
 		return nil, err
 	}
+	return recordThen(b, then), nil
+}
+
+// recordThen returns a request that records b, and then handles the first request of then, if there is one.
+func recordThen(b meeting.Body, then []request.Request) Record {
 	r := RecordOf(b)
 	if len(then) > 0 {
 		r.Then = then[0]
 	}
-	return r, nil
+	return r
 }
 
 // RecordTogether is like [Context.CheckedRecord] for any number of events, which one undo

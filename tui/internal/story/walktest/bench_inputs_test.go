@@ -26,7 +26,7 @@ var longInputs = []longInput{
 		w.replaceAll(g.commonWord, "xyz")
 	}},
 	{"(replace a common name)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
-		w.replaceAll(strings.Fields(g.setup.Units[0].Name)[0], "Xyz")
+		w.replaceAll(g.commonName(), "Xyz")
 	}},
 	{"(replace a term)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.replaceAll(g.term, "Forum")

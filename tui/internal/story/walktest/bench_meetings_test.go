@@ -155,6 +155,19 @@ func (g *generator) phrase(n int) string {
 
 func (g *generator) anyMember() meeting.NewUnit { return g.setup.Units[g.random.IntN(g.size.members)] }
 
+// commonName returns the first word of the first member's name, which dozens share in a congress.
+func (g *generator) commonName() string { return strings.Fields(g.setup.Units[0].Name)[0] }
+
+// membersWithCommonName returns the full names that start with commonName.
+func (g *generator) membersWithCommonName() (names []string) {
+	for _, member := range g.setup.Units {
+		if strings.HasPrefix(member.Name, g.commonName()+" ") {
+			names = append(names, member.Name)
+		}
+	}
+	return names
+}
+
 // plan creates the meeting. Its last three items are the nominations, the ballot and the closing.
 func (g *generator) plan(l lang.Lang) {
 	conference := story.Conference(0).Setup
@@ -230,7 +243,11 @@ func (g *generator) debate() {
 			bodies = append(bodies, meeting.ConfidentialitySet{Item: item.ID, Confidential: true})
 		}
 		if i%3 == 1 {
-			g.record(append(bodies, g.motion("m"+item.ID)...)...)
+			question := name.Capitalise(g.phrase(8))
+			if i+3 >= len(debates) { // the last motion
+				question += " " + strings.Join(g.membersWithCommonName(), ", ")
+			}
+			g.record(append(bodies, g.motion("m"+item.ID, question)...)...)
 			g.declare("m" + item.ID)
 			bodies = nil
 		}
@@ -277,11 +294,11 @@ func (g *generator) paragraph() string {
 }
 
 // motion returns the events of a motion that has been counted.
-func (g *generator) motion(id meeting.ID) []meeting.Body {
+func (g *generator) motion(id meeting.ID, question string) []meeting.Body {
 	rule, voters := meeting.MotionRule(), g.size.members
 	totals := tally.Totals{Returned: voters, Valid: voters, Names: []tally.Votes{{Agree: voters - 2, Disagree: 2}}}
 	return []meeting.Body{
-		meeting.RoundOpened{ID: id, Question: name.Capitalise(g.phrase(8)), Rule: &rule},
+		meeting.RoundOpened{ID: id, Question: question, Rule: &rule},
 		meeting.TotalsEntered{Round: id, Totals: totals},
 	}
 }

@@ -38,14 +38,15 @@ var (
 //
 // A step is one key. Its time is the processor time of Update and View, for the key and for each message
 // that follows from it. The target is 100 ms. Background commands do not count, although later keys
-// may wait for them, so the longest are printed apart. The backend writes no files.
+// may wait for them, so the longest are printed apart. The backend writes no files, and
+// garbage is collected more often than in the real program, whose heap has a floor.
 // With a flag such as -benchtime 5x, each time is the median of that many runs.
 //
 // To time one language and state, use a pattern such as -bench EveryCommand/en/closed. In a
 // profile, the labels "command", "key" and "size" mark the timed work; see -tagfocus in go tool pprof.
 func BenchmarkEveryCommand(b *testing.B) {
 	useIdleEditor(b)
-	defer debug.SetGCPercent(debug.SetGCPercent(100)) // as in the real program; package seeded raises it for tests
+	defer debug.SetGCPercent(debug.SetGCPercent(100)) // the default, which package seeded raises for tests
 
 	small, large := usualSize, congressSize
 	if *grownPart != "" {

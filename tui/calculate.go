@@ -37,7 +37,9 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 		a.mouse.clicked = isClicked
 		defer func() { a.mouse.clicked = false }()
 		result = request.Batch{result, started.then}
-		return a.dialogs.WithAnswered(answered, func() tea.Cmd { return a.handle(result) })
+		return a.trackResult(func() tea.Cmd {
+			return a.dialogs.WithAnswered(answered, func() tea.Cmd { return a.handle(result) })
+		})
 	}
 
 	a.calculation = started

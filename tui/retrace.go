@@ -39,8 +39,7 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 	}
 
 	a.followPath()
-	top, hadText := a.dialogs.Top(), a.hasUnsavedMinutes()
-	switch {
+	switch top := a.dialogs.Top(); {
 	case !a.path.IsAt(top):
 		return do()
 	case a.screens.IsEditingMinutes() && isTypedInput(in):
@@ -49,7 +48,21 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 	case top == nil:
 		a.path.Begin(a.pathStart())
 	}
+	return a.noteIfRepeatable(in, do)
+}
 
+// trackResult calls do, which handles the result of a read. That may start a save or an export, so it decides
+// afresh whether a restart could repeat the input that started the read.
+func (a *App) trackResult(do func() tea.Cmd) tea.Cmd {
+	if !a.path.HasPendingInput() {
+		return do()
+	}
+	return a.noteIfRepeatable(a.path.TakePendingInput(), do)
+}
+
+// noteIfRepeatable calls do, which carries out in. It notes in unless that did something that must happen only once.
+func (a *App) noteIfRepeatable(in retrace.Input, do func() tea.Cmd) tea.Cmd {
+	top, hadText := a.dialogs.Top(), a.hasUnsavedMinutes()
 	a.path.read, a.path.isOneOff = nil, false
 	cmd := do()
 	switch {
@@ -336,8 +349,10 @@ func (a *App) reopenStep() tea.Cmd {
 func (a *App) withoutSaving(do func() tea.Cmd) tea.Cmd {
 	a.path.read = nil
 	cmd := do()
-	if a.path.read != nil {
-		result, _ := a.path.read().(request.Request)
+	for a.path.read != nil { // its result may start another
+		read := a.path.read
+		a.path.read = nil
+		result, _ := read().(request.Request)
 		cmd = tea.Batch(cmd, a.handle(result))
 	}
 

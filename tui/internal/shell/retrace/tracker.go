@@ -46,6 +46,12 @@ func (t *Tracker) Lose() { t.path.Legs, t.pending = nil, Input{} }
 // HasPendingInput reports whether [Tracker.Follow] has yet to see the effect of the input from [Tracker.Note].
 func (t *Tracker) HasPendingInput() bool { return t.pending != Input{} }
 
+// TakePendingInput returns the input from [Tracker.Note], and forgets it.
+func (t *Tracker) TakePendingInput() (in Input) {
+	in, t.pending = t.pending, Input{}
+	return in
+}
+
 // Follow extends the path to the scene.
 func (t *Tracker) Follow(now Scene) {
 	in, hasInput := t.pending, t.HasPendingInput()

@@ -1,6 +1,7 @@
 package interruptions_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -156,7 +157,7 @@ func TestRestart_NomineeReturnsToThePicker(t *testing.T) {
 				s.Press("esc") // the note is not continued
 			}
 			wantHalfTypedName(s)
-			storytest.WantText(t, string(s.Backend.Drafts[story.MeetingID+"/"+retrace.DraftKey]), "!quokka")
+			storytest.WantText(t, string(s.Backend.Drafts[pathKey]), "!quokka")
 		})
 	}
 }
@@ -258,4 +259,36 @@ func TestRestart_SaysThatTicksAreLostIfTheirListCannotReturn(t *testing.T) {
 		isTold := strings.Contains(s.Screen(), "The list or preview that was open")
 		s.Assert(isTold == (keys != nil), "after %q, whether the secretary is told is %t", keys, isTold)
 	}
+}
+
+// pathKey is the key of the stored [retrace.Path] in the backend.
+const pathKey = story.MeetingID + "/" + retrace.DraftKey
+
+// wantExportToWork fails unless F7 and Enter export the draft minutes again.
+func wantExportToWork(s *story.Story) {
+	s.T.Helper()
+	s.WantNot(text.Exporting[lang.English])
+	s.Press("f7", "enter").Want(text.Exported[lang.English])
+}
+
+func TestRestart_DoesNotRepeatExport(t *testing.T) {
+	t.Parallel()
+	s := openClub(t, fieldItem).Press("f7", "enter")
+	s.Want(text.Exported[lang.English])
+	if p := retrace.Decode(string(s.Backend.Drafts[pathKey])); p != nil && p.Legs != nil {
+		t.Errorf("a restart would repeat %+v", p.Legs)
+	}
+	wantExportToWork(restart(s))
+}
+
+func TestRestart_KeyThatGoesAstrayStartsNoExport(t *testing.T) {
+	t.Parallel()
+	s := openClub(t, fieldItem).Press("f7")
+	p := retrace.Decode(string(s.Backend.Drafts[pathKey]))
+	p.Legs[1].Inputs = []retrace.Input{{Key: retrace.Key{Code: tea.KeyEnter}}}
+	encoded, err := json.Marshal(p)
+	s.Assert(err == nil, "the path cannot be stored: %v", err)
+	s.Backend.Drafts[pathKey] = encoded
+
+	wantExportToWork(restart(s))
 }

@@ -40,6 +40,10 @@ type Await tea.Cmd
 // to return to the dialog that it opened.
 type Read tea.Cmd
 
+// Once is a request to handle the result of the function. Like [Background] and [Await], it does nothing
+// while a restart repeats input, so the function may mark such work as started.
+type Once func() Request
+
 // Run is a request to call the function in the event loop, where it may change
 // the application's state, and then to start the command that it returns.
 type Run func() tea.Cmd
@@ -85,6 +89,9 @@ func (Await) IsRequest() {}
 
 // IsRequest implements [Request].
 func (Read) IsRequest() {}
+
+// IsRequest implements [Request].
+func (Once) IsRequest() {}
 
 // IsRequest implements [Request].
 func (Run) IsRequest() {}

@@ -30,7 +30,7 @@ func (a *App) guard(do func() tea.Cmd) (cmd tea.Cmd, crash *terminal.Crash) {
 		if a.saves.InProgress() && a.saves.Pending() != earlier {
 			a.saves.Abandon()
 		}
-		a.calculation = nil // one that panics has no result to clear this
+		a.calculation = nil // the panic may be its own, and then no result would clear it
 		crash = &terminal.Crash{Cause: cause, Stack: debug.Stack()}
 		a.opts.reportPanic(crash)
 	}()

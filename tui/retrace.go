@@ -48,20 +48,22 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 	case top == nil:
 		a.path.Begin(a.pathStart())
 	}
-	return a.noteIfRepeatable(in, do)
+	return a.noteIfRepeatable(in, false, do)
 }
 
-// trackResult calls do, which handles the result of a read. That may start a save or an export, so it decides
-// afresh whether a restart could repeat the input that started the read.
+// trackResult calls do, which handles the result of a [ui.Calculate]. That may start a save or an export, so it
+// decides afresh whether a restart could repeat the input that started the calculation.
 func (a *App) trackResult(do func() tea.Cmd) tea.Cmd {
 	if !a.path.HasPendingInput() {
 		return do()
 	}
-	return a.noteIfRepeatable(a.path.TakePendingInput(), do)
+	in, hasSaved := a.path.TakePendingInput()
+	return a.noteIfRepeatable(in, hasSaved, do)
 }
 
-// noteIfRepeatable calls do, which carries out in. It notes in unless that did something that must happen only once.
-func (a *App) noteIfRepeatable(in retrace.Input, do func() tea.Cmd) tea.Cmd {
+// noteIfRepeatable calls do, which carries out in. It notes in unless that did something that must happen only
+// once. hasSaved is true if in has already started a save.
+func (a *App) noteIfRepeatable(in retrace.Input, hasSaved bool, do func() tea.Cmd) tea.Cmd {
 	top, hadText := a.dialogs.Top(), a.hasUnsavedMinutes()
 	a.path.read, a.path.isOneOff = nil, false
 	cmd := do()
@@ -70,7 +72,7 @@ func (a *App) noteIfRepeatable(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 	case !hadText && a.hasUnsavedMinutes() && a.dialogs.Top() != top: // a command has changed the minutes
 		a.path.Lose()
 	case cmd == nil, a.saves.InProgress(), a.path.read != nil: // other work, such as an export, must not be repeated
-		a.path.Note(in, a.saves.InProgress())
+		a.path.Note(in, hasSaved || a.saves.InProgress())
 	}
 
 	if cmd == nil && a.dialogs.Top() == top { // a private note may open before the next input

@@ -46,10 +46,10 @@ func (t *Tracker) Lose() { t.path.Legs, t.pending = nil, Input{} }
 // HasPendingInput reports whether [Tracker.Follow] has yet to see the effect of the input from [Tracker.Note].
 func (t *Tracker) HasPendingInput() bool { return t.pending != Input{} }
 
-// TakePendingInput returns the input from [Tracker.Note], and forgets it.
-func (t *Tracker) TakePendingInput() (in Input) {
+// TakePendingInput returns the arguments of [Tracker.Note], and forgets the input.
+func (t *Tracker) TakePendingInput() (in Input, isSaved bool) {
 	in, t.pending = t.pending, Input{}
-	return in
+	return in, t.isSaved
 }
 
 // Follow extends the path to the scene.

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -305,4 +306,20 @@ func TestProposal_ExportNamesCarriedMotionsThatItLeavesOut(t *testing.T) {
 		storytest.WantDocument(t, paper.KindNamed("list").Build(s.M()), flag)
 		s.Assert(len(paper.Proposal(h.M)[0].Body) < len(paper.Proposal(s.M())[0].Body), "it was proposed unasked")
 	})
+}
+
+func TestRestart_ComparisonReturnsAfterKeyThatAlsoRecorded(t *testing.T) {
+	t.Parallel()
+	h := awardsConference(t, lang.English)
+	h.Record(meeting.ResultStated{
+		ID: "flag", Question: "To award a flag to Reed Bank", Statement: meeting.Statement{Word: meeting.WordCarried},
+	})
+	s := openDraft(h.Copy())
+	s.Backend.ExtraDocuments = []string{"proposal"}
+	s.reach("flag to Reed Bank").Press("end", " It was rejected, 3 against.", "esc")
+	s.Press("f7", "enter").Want(text.ProposalOmits[lang.English])
+	s.Press("1").Want(text.EditedResultsTitle[lang.English])
+
+	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
+	s.Want(text.EditedResultsTitle[lang.English])
 }

@@ -40,9 +40,9 @@ type Await tea.Cmd
 // to return to the dialog that it opened.
 type Read tea.Cmd
 
-// Once is a request to handle the result of the function. Like [Background] and [Await], it does nothing
-// while a restart repeats input, so the function may mark such work as started.
-type Once func() Request
+// UnlessReplaying is a request to call the function and handle its result. A restart that replays input
+// skips it, as it does [Background] and [Await]. Use it to change state together with starting such work.
+type UnlessReplaying func() Request
 
 // Run is a request to call the function in the event loop, where it may change
 // the application's state, and then to start the command that it returns.
@@ -91,7 +91,7 @@ func (Await) IsRequest() {}
 func (Read) IsRequest() {}
 
 // IsRequest implements [Request].
-func (Once) IsRequest() {}
+func (UnlessReplaying) IsRequest() {}
 
 // IsRequest implements [Request].
 func (Run) IsRequest() {}

@@ -297,7 +297,8 @@ func TestRename_KeepsNameThatAnotherPersonGaveUp(t *testing.T) {
 	r.add(b)
 
 	got := []string{
-		r.Guests[0].Person.Name, r.Guests[1].Person.Name, r.Guests[2].Person.Name, r.Actions[0].Owner, r.Actions[1].Owner,
+		r.Guests[0].Person.Name, r.Guests[1].Person.Name, r.Guests[2].Person.Name,
+		r.Actions[0].Owner, r.Actions[1].Owner,
 	}
 	if want := []string{"Le Anh", "Le An", "Le Oanh", "Le Oanh, Mayor", "Le Anh, Clerk"}; !slices.Equal(got, want) {
 		t.Errorf("the guests and owners are %q, want %q", got, want)

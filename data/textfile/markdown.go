@@ -1,18 +1,15 @@
 package textfile
 
 import (
-	"bufio"
 	"bytes"
 	"html"
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	east "github.com/yuin/goldmark/extension/ast"
-	htmlrenderer "github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	east "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
 
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
@@ -30,8 +27,8 @@ func (b *builder) addMarkdown(markdown string) {
 		markdown = fenceColumns(markdown)
 	}
 	c := markdownConverter{builder: b, source: []byte(markdown)}
-	extensions := goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Footnote)
-	c.addChildren(goldmark.New(extensions).Parser().Parse(text.NewReader(c.source)))
+	extensions := parser.WithExtensions(extension.TableParser, extension.StrikethroughParser, extension.FootnoteParser)
+	c.addChildren(parser.New(extensions).Parse(c.source))
 }
 
 // withoutAttributeLines removes lines such as "{: .note}", which style the block above them
@@ -66,16 +63,12 @@ func (c markdownConverter) addNode(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.Heading:
 		c.addHeading(n)
-	case *ast.Paragraph, *ast.TextBlock:
+	case *ast.Paragraph:
 		c.addLinesToDocument(c.inlineSpans(n))
-	case *ast.CodeBlock, *ast.FencedCodeBlock:
-		c.addLinesToDocument(unstyledSpans(string(n.Lines().Value(c.source))))
+	case *ast.CodeBlock:
+		c.addLinesToDocument(unstyledSpans(string(n.Value.Bytes(c.source))))
 	case *ast.HTMLBlock:
-		raw := n.Lines().Value(c.source)
-		if n.HasClosure() {
-			raw = append(raw, n.ClosureLine.Value(c.source)...)
-		}
-		c.addLinesToDocument(unstyledSpans(c.stripHTMLTags(string(raw))))
+		c.addLinesToDocument(unstyledSpans(c.stripHTMLTags(string(n.Value.Bytes(c.source)))))
 	case *ast.Blockquote:
 		c.quoted = true
 		c.addChildren(n)
@@ -85,7 +78,7 @@ func (c markdownConverter) addNode(n ast.Node) {
 	case *east.Table:
 		c.addTextAboveTable(n)
 		c.addMarkdownTable(n)
-	case *east.FootnoteList: // footnotes are counted as dropped where they are referred to
+	case *east.FootnoteDefinition: // footnotes are counted as dropped where they are referred to
 	default:
 		c.addChildren(n)
 	}
@@ -96,7 +89,7 @@ func (c markdownConverter) addNode(n ast.Node) {
 func (c markdownConverter) addHeading(n *ast.Heading) {
 	spans := c.inlineSpans(n)
 	title := markup.Text(spans)
-	if n.Lines().Len() > 1 && slices.ContainsFunc(strings.Split(title, "\n"), hasFiguresInColumns) {
+	if len(n.Source()) > 1 && slices.ContainsFunc(strings.Split(title, "\n"), hasFiguresInColumns) {
 		c.addLinesToDocument(spans)
 		return
 	}
@@ -138,7 +131,7 @@ func (c markdownConverter) addListItem(item *ast.ListItem) {
 		marker = string(match[1])
 	}
 	lines, next := make([][]markup.Span, 1), item.FirstChild()
-	if next != nil && (next.Kind() == ast.KindParagraph || next.Kind() == ast.KindTextBlock) {
+	if next != nil && next.Kind() == ast.KindParagraph {
 		lines, next = splitLines(c.inlineSpans(next)), next.NextSibling()
 	}
 	c.addLinesOrTables([]sourceLine{
@@ -158,19 +151,18 @@ func (c markdownConverter) addListItem(item *ast.ListItem) {
 func (c markdownConverter) addTextAboveTable(t *east.Table) {
 	if heading, ok := t.NextSibling().(*ast.Heading); ok && heading.Pos() < t.FirstChild().Pos() {
 		c.addLinesToDocument(c.inlineSpans(heading))
-		t.Parent().RemoveChild(t.Parent(), heading)
+		t.Parent().RemoveChild(heading)
 	}
 }
 
 func (c markdownConverter) addMarkdownTable(t *east.Table) {
-	var rows [][]string
-	for row := t.FirstChild(); row != nil; row = row.NextSibling() {
-		var cells []string
-		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
-			cells = append(cells, plainText(c.inlineSpans(cell)))
+	rows := [][]string{c.cellsOf(t.FirstChild())}
+	if body := t.FirstChild().NextSibling(); body != nil {
+		for row := body.FirstChild(); row != nil; row = row.NextSibling() {
+			rows = append(rows, c.cellsOf(row))
 		}
-		rows = append(rows, append(cells, c.cellsBeyondHeader(row)...))
 	}
+
 	if strings.Join(rows[0], "") == "" { // an empty header is how Markdown writes a table without one
 		c.addTable(rows[1:], false)
 	} else {
@@ -178,14 +170,22 @@ func (c markdownConverter) addMarkdownTable(t *east.Table) {
 	}
 }
 
+// cellsOf returns the text of each cell in a row of a table, or in its header.
+func (c markdownConverter) cellsOf(row ast.Node) (cells []string) {
+	for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
+		cells = append(cells, plainText(c.inlineSpans(cell)))
+	}
+	return append(cells, c.cellsBeyondHeader(row)...)
+}
+
 // cellsBeyondHeader returns the extra cells of a Markdown table row that has
 // more cells than the header. The goldmark parser drops them.
 func (c markdownConverter) cellsBeyondHeader(row ast.Node) (cells []string) {
-	last := row.LastChild()
-	if last == nil || last.Lines().Len() == 0 {
+	last, ok := row.LastChild().(*east.TableCell)
+	if !ok || len(last.Source()) == 0 {
 		return nil
 	}
-	rest, _, _ := bytes.Cut(c.source[last.Lines().At(0).Stop:], []byte("\n"))
+	rest, _, _ := bytes.Cut(c.source[last.Source()[0].Stop:], []byte("\n"))
 	_, surplus, _ := strings.Cut(strings.TrimRight(string(rest), "| \t"), "|")
 	if surplus != "" {
 		for cell := range strings.SplitSeq(surplus, "|") {
@@ -210,19 +210,24 @@ func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, em
 		switch n := n.(type) {
 		case *ast.Text:
 			span.Text = c.textWithLineBreak(n)
+		case *ast.CodeSpan:
+			span.Text = n.Value.Value(c.source)
 		case *ast.AutoLink:
-			span.Text = string(n.Label(c.source))
+			span.Text = n.Label.Value(c.source)
 		case *ast.RawHTML:
-			span.Text = c.stripHTMLTags(string(n.Segments.Value(c.source)))
+			span.Text = c.stripHTMLTags(n.Value.Value(c.source))
 		case *ast.Emphasis:
-			span.Bold, span.Italic = span.Bold || n.Level == 2, span.Italic || n.Level == 1
+			span.Italic = true
+			spans = c.appendInline(spans, n, span)
+		case *ast.Strong:
+			span.Bold = true
 			spans = c.appendInline(spans, n, span)
 		case *ast.Link:
 			label := len(spans)
-			spans = c.appendLinkAddress(c.appendInline(spans, n, emphasis), label, unescapeMarkdown(n.Destination))
+			spans = c.appendLinkAddress(c.appendInline(spans, n, emphasis), label, n.Destination.Value(c.source))
 		case *ast.Image:
 			c.leaveOut(&c.dropped.Pictures)
-		case *east.FootnoteLink:
+		case *east.FootnoteReference:
 			c.leaveOut(&c.dropped.Footnotes)
 		case *east.Strikethrough:
 			c.leaveOut(&c.dropped.Deletions)
@@ -239,19 +244,16 @@ func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, em
 // becomes a space, or "\n" if the next line starts with a list marker such as
 // "a)".
 func (c markdownConverter) textWithLineBreak(n *ast.Text) string {
-	value := string(n.Value(c.source))
-	if !n.IsRaw() {
-		value = unescapeMarkdown(n.Value(c.source))
-	}
+	value, end := n.Value.Value(c.source), n.Value.Index().Stop
 	switch {
-	case n.HardLineBreak(), n.SoftLineBreak() && c.notes != nil && isDeliberateBreak(c.linesAround(n.Segment.Stop)):
+	case n.HardLineBreak(), n.SoftLineBreak() && c.notes != nil && isDeliberateBreak(c.linesAround(end)):
 		return value + "\n"
-	case n.SoftLineBreak() && (letteredLine().Match(c.source[n.Segment.Stop:]) || c.bordersRow(n.Segment.Stop)):
+	case n.SoftLineBreak() && (letteredLine().Match(c.source[end:]) || c.bordersRow(end)):
 		return value + "\n"
 	case n.SoftLineBreak():
 		return value + " "
 	}
-	return strings.ReplaceAll(value, "\n", " ") // in a code span
+	return value
 }
 
 // bordersRow reports whether the line at the given offset, or the next, has figures in columns.
@@ -270,18 +272,6 @@ func (c markdownConverter) linesAround(offset int) (line, next string) {
 // letteredLine matches a line break followed by a list marker such as "a)" or
 // "iv.".
 var letteredLine = lazy.Regexp(`\A *\n[ \t]*\(?(?:\p{Ll}|[ivx]+)[.)] `)
-
-// unescapeMarkdown resolves the backslashes and character references in Markdown text.
-func unescapeMarkdown(source []byte) string {
-	if !bytes.ContainsAny(source, `\&`) {
-		return string(source)
-	}
-	var escaped strings.Builder
-	w := bufio.NewWriterSize(&escaped, len(source))
-	htmlrenderer.DefaultWriter.Write(w, source)
-	_ = w.Flush() // a strings.Builder cannot fail
-	return html.UnescapeString(escaped.String())
-}
 
 // htmlMarkup matches a comment, a style sheet, a script or a common tag. Other text
 // in angle brackets, such as <name>, is more likely meant to be read.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/vt"
+	"charm.land/cvt"
 	"golang.org/x/sys/unix"
 
 	"thuky/data/fixture"
@@ -29,7 +29,7 @@ type terminal struct {
 	pty *os.File
 
 	mu         sync.Mutex
-	emulator   *vt.Emulator
+	emulator   *cvt.Emulator
 	lastOutput time.Time
 	outputDone chan struct{}
 }
@@ -52,7 +52,7 @@ func startInSession(t *testing.T, session *syscall.SysProcAttr, name string, arg
 	cmd.SysProcAttr = session
 	must(t, cmd.Start())
 	must(t, tty.Close())
-	x := &terminal{t: t, cmd: cmd, pty: pty, emulator: vt.NewEmulator(width, height), outputDone: make(chan struct{})}
+	x := &terminal{t: t, cmd: cmd, pty: pty, emulator: cvt.NewEmulator(width, height), outputDone: make(chan struct{})}
 	go x.copyOutput()
 	go x.copyReplies()
 	t.Cleanup(x.kill)

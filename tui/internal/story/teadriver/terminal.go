@@ -10,9 +10,9 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
+	"charm.land/cvt"
 	"github.com/charmbracelet/colorprofile"
 	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/vt"
 )
 
 // A Terminal is an in-memory xterm, for testing a program's output bytes. Its
@@ -24,7 +24,7 @@ type Terminal struct {
 	ended   chan error
 
 	mu      sync.Mutex
-	screen  *vt.Emulator
+	screen  *cvt.Emulator
 	changed chan struct{} // closed by the next write
 	written []byte
 }
@@ -40,7 +40,7 @@ func NewTerminal(t testing.TB, width, height int) *Terminal {
 		t:       t,
 		keys:    make(chan string, 100),
 		ended:   make(chan error, 1),
-		screen:  vt.NewEmulator(width, height),
+		screen:  cvt.NewEmulator(width, height),
 		changed: make(chan struct{}),
 	}
 	t.Cleanup(func() { _ = x.screen.Close() })
@@ -136,7 +136,7 @@ func (x *Terminal) ImagesWritten() int {
 func (x *Terminal) ChangedSettings() (names []string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	defaults := emulatorSettings(vt.NewEmulator(1, 1))
+	defaults := emulatorSettings(cvt.NewEmulator(1, 1))
 	for name, value := range emulatorSettings(x.screen) {
 		if value != defaults[name] {
 			names = append(names, name)
@@ -150,7 +150,7 @@ func (x *Terminal) ChangedSettings() (names []string) {
 	return names
 }
 
-func emulatorSettings(e *vt.Emulator) map[string]any {
+func emulatorSettings(e *cvt.Emulator) map[string]any {
 	shape, blinks := e.CursorStyle()
 	return map[string]any{
 		"the alternate screen":  e.IsAltScreen(),

@@ -189,7 +189,7 @@ func wantFailure(ts *testscript.TestScript, neg bool, args []string) {
 // wantFilesWritten implements "written". Each line of standard output must name
 // a file that exists and is not empty.
 func wantFilesWritten(ts *testscript.TestScript, _ []string) {
-	for _, path := range strings.Split(strings.TrimSuffix(ts.ReadFile("stdout"), "\n"), "\n") {
+	for path := range strings.SplitSeq(strings.TrimSuffix(ts.ReadFile("stdout"), "\n"), "\n") {
 		if len(ts.ReadFile(path)) == 0 {
 			ts.Fatalf("%s is empty", path)
 		}

@@ -36,7 +36,7 @@ func appendTo(t *testing.T, be Backend, id string, body meeting.Body) {
 
 func formalCorrection(words string) meeting.Body {
 	return meeting.FormallyCorrected{
-		FormalCorrection: meeting.FormalCorrection{Text: words, Reason: "a slip", By: "the chair"},
+		Text: words, Reason: "a slip", By: "the chair",
 	}
 }
 

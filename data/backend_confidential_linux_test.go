@@ -29,9 +29,9 @@ func hiddenAndRestored() (states [3]*meeting.Meeting, err error) {
 	}
 	m, err := meeting.Fold(events[:1])
 	for _, b := range []meeting.Body{
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Type: meeting.Other}},
+		meeting.ItemInserted{ID: "complaint", Name: "Complaint", Type: meeting.Other},
 		meeting.ItemBegun{Item: "complaint"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "Ada", Text: "Find the float"}},
+		meeting.ActionGiven{ID: "a1", By: "Ada", Text: "Find the float"},
 		meeting.ConfidentialitySet{Item: "complaint", Confidential: true},
 		meeting.ConfidentialitySet{Item: "complaint"},
 	} {

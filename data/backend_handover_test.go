@@ -48,7 +48,7 @@ func TestTakeOver_OlderFileReturnsNoConfidentialText(t *testing.T) {
 	must(t, err)
 	events = events[:1:1]
 	for _, b := range []meeting.Body{
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: "Complaint", Type: meeting.Other}},
+		meeting.ItemInserted{ID: "complaint", Name: "Complaint", Type: meeting.Other},
 		meeting.ConfidentialitySet{Item: "complaint", Confidential: true},
 	} {
 		e, err := m.Decide(b, m.Head().At, m.Head().At, meeting.SecretarySeat)

@@ -177,7 +177,7 @@ func BenchmarkAppendWithStandby(b *testing.B) {
 				b.StopTimer()
 				time.Sleep(20 * time.Millisecond) // fifty keys a second
 				now, more := time.Now(), meeting.FormallyCorrected{
-					FormalCorrection: meeting.FormalCorrection{Text: strconv.Itoa(i), Reason: "b", By: "c"},
+					Text: strconv.Itoa(i), Reason: "b", By: "c",
 				}
 				e, err := m.Decide(more, now, now, meeting.SecretarySeat)
 				must(b, err)

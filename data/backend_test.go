@@ -102,7 +102,7 @@ func TestHandOver_RoundTrip(t *testing.T) {
 	}
 	more, err := meeting.Continue(events,
 		[]meeting.Body{
-			meeting.FormallyCorrected{FormalCorrection: meeting.FormalCorrection{Text: "a", Reason: "b", By: "c"}},
+			meeting.FormallyCorrected{Text: "a", Reason: "b", By: "c"},
 		}, time.Now(),
 		"secretary")
 	must(t, err)

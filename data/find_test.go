@@ -17,7 +17,7 @@ func TestFind_MatchesYearNotTitle(t *testing.T) {
 	s := newStore(t)
 	record := func(id, title string, year int) {
 		start := time.Date(year, 12, 18, 7, 0, 0, 0, time.UTC)
-		events, err := meeting.Begin([]meeting.Body{meeting.Created{Setup: meeting.Setup{
+		events, err := meeting.Begin([]meeting.Body{meeting.Created{
 			Info: meeting.Info{
 				Title:        title,
 				Organisation: "Cụm 1",
@@ -28,7 +28,7 @@ func TestFind_MatchesYearNotTitle(t *testing.T) {
 				Deputy:       "Phó Trưởng Cụm",
 			},
 			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Type: meeting.RollCall, Minutes: 10}},
-		}}}, start, meeting.SecretarySeat)
+		}}, start, meeting.SecretarySeat)
 		must(t, err)
 		appendAll(t, s, id, events)
 	}

@@ -31,7 +31,7 @@ func newSigningFixture(t *testing.T, store *store.Store) *signingFixture {
 	events, err := demo.Finished()
 	must(t, err)
 	closes := func(e meeting.Event) bool { return e.Kind == meeting.Closed{}.Kind() }
-	f := &signingFixture{t: t, Backend: Backend{Keeper: backup.NewKeeper(store), Out: t.TempDir()}}
+	f := &signingFixture{t: t, Keeper: backup.NewKeeper(store), Out: t.TempDir()}
 	f.events = slices.Clip(events[:slices.IndexFunc(events, closes)])
 	f.record(meeting.Closed{Draft: true})
 	return f
@@ -120,7 +120,7 @@ func TestReprint_HasUsualNameInFolderWithoutSignedFiles(t *testing.T) {
 	f.record(meeting.MinutesSigned{})
 	first := f.exportMinutes("md")
 	f.record(meeting.FormallyCorrected{
-		FormalCorrection: meeting.FormalCorrection{Text: "Sửa tên", Reason: "Gõ nhầm", By: "Thư ký"},
+		Text: "Sửa tên", Reason: "Gõ nhầm", By: "Thư ký",
 	})
 	second := f.exportMinutes("md")
 	if !slices.Equal(first, second) || filepath.Base(first[0]) != "bien-ban-hoi-nghi.md" {
@@ -140,7 +140,7 @@ func TestSigning_StoresMinutesLargerThanAnEvent(t *testing.T) {
 		key := meeting.TypedTextKey(meeting.ID(fmt.Sprint("long", i)))
 		section := meeting.ItemSection(f.m.Items[i].ID)
 		edits = append(edits, meeting.MinutesEdited{
-			Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+			Entries: []meeting.EntryEdit{{Key: key, Lines: lines}},
 			Orders:  []meeting.SectionOrder{{Section: section, Keys: []meeting.EntryKey{key}}},
 		})
 	}

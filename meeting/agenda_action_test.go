@@ -32,7 +32,7 @@ func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
 	if got, want := list(r), "f3, f4, f1 done, f2 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	r.do(ItemBegun{"i1"}, ActionGiven{NewAction: NewAction{ID: "v1", Text: "Năm"}}, ActionDone{"f1", false},
+	r.do(ItemBegun{"i1"}, ActionGiven{ID: "v1", Text: "Năm"}, ActionDone{"f1", false},
 		ActionDone{"f4", true})
 	if got, want := list(r), "f1, f3, v1 own, f2 done, f4 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)

@@ -146,9 +146,10 @@ func init() {
 		s.Info.Council, s.Elections[0].Grantor = NoCouncil, ByPrimeMinister
 		r.do(Created{s}, ItemBegun{"i1"}, DecisionMade{"d1", "Thông qua chương trình"},
 			Classified{Of: "d1", Matter: Business, With: true},
-			MotionSubmitted{Item: "i1", Submission: Submission{
-				ID: "s1", Question: "Bầu Đoàn Chủ tịch", Rule: MotionRule(), Motion: Motion{About: Business, Chosen: true},
-			}},
+			MotionSubmitted{
+				Item: "i1",
+				ID:   "s1", Question: "Bầu Đoàn Chủ tịch", Rule: MotionRule(), About: Business, Chosen: true,
+			},
 			Classified{Of: "flag", Office: DeputyOffice}, Closed{Draft: true},
 			Classified{Of: "flag", Grantor: ByPresident}, MinutesSigned{})
 	}
@@ -250,9 +251,9 @@ func TestMatter_PrefersChoiceToProposal(t *testing.T) {
 		want  Matter
 	}{
 		"nothing stored":           {Round{Subject: presidium}, OtherProcedure},
-		"an earlier release's":     {Round{Subject: presidium, Motion: Motion{About: Business}}, OtherProcedure},
-		"chosen":                   {Round{Subject: presidium, Motion: Motion{About: Business, Chosen: true}}, Business},
-		"stored, and then retyped": {Round{Subject: "Mua máy", Motion: Motion{About: OtherProcedure}}, OtherProcedure},
+		"an earlier release's":     {Round{Subject: presidium, About: Business}, OtherProcedure},
+		"chosen":                   {Round{Subject: presidium, About: Business, Chosen: true}, Business},
+		"stored, and then retyped": {Round{Subject: "Mua máy", About: OtherProcedure}, OtherProcedure},
 	} {
 		if got := c.round.matter(); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
@@ -300,7 +301,7 @@ func TestMatter_OutlastsCorrectionThatShowsNoProposal(t *testing.T) {
 	r.do(Created{defaultSetup()}, EventToMarkEnteredAfterMeeting(defaultSetup().Info), ItemBegun{"i1"},
 		DecisionMade{"d1", words}, changeFact(DecisionKey("d1"), Fact{Text: procedural}),
 		ResultStated{
-			ID: "r1", Question: words, Motion: Motion{About: Business}, Statement: Statement{Word: WordAgreed},
+			ID: "r1", Question: words, About: Business, Word: WordAgreed,
 		},
 		MotionCorrected{Round: "r1", Texts: []TextCorrection{{words, procedural}}})
 	for _, id := range []ID{"d1", "r1"} {

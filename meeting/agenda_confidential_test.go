@@ -153,8 +153,8 @@ func TestPublic_MarkerReachesNoPublicOutput(t *testing.T) {
 
 // addItemWithSubItem ends the agenda with the item "secret" and its sub-item "sub".
 func (r *harness) addItemWithSubItem() {
-	r.do(ItemInserted{NewItem: NewItem{ID: "secret", Name: "Staff", Type: Other}},
-		ItemInserted{NewItem: NewItem{ID: "sub", Name: secretMarker, Who: secretMarker, Type: Other}})
+	r.do(ItemInserted{ID: "secret", Name: "Staff", Type: Other},
+		ItemInserted{ID: "sub", Name: secretMarker, Who: secretMarker, Type: Other})
 	var outline OutlineSet
 	for _, it := range r.m.Items {
 		outline.Items = append(outline.Items, OutlineItem{it.ID, it.Level, it.Label})
@@ -246,7 +246,7 @@ func TestPublic_SplitsEveryScenario(t *testing.T) {
 
 func TestUndone_RefusesToPublishTypedText(t *testing.T) {
 	key, mark := TypedTextKey("t1"), ConfidentialitySet{Item: "secret", Confidential: true}
-	insert := ItemInserted{NewItem: NewItem{ID: "new", Name: "Case", Type: Other}, Before: "sub"}
+	insert := ItemInserted{ID: "new", Name: "Case", Type: Other, Before: "sub"}
 	for item, last := range map[ID][]Body{"new": {mark, insert}, "secret": {mark}} {
 		r := newHarness(t)
 		r.do(Created{defaultSetup()})
@@ -284,8 +284,8 @@ func TestPublic_HidesWhyConfidentialWinnerWasDropped(t *testing.T) {
 func TestLeftBehind_CountsOnlyConfidentialBusiness(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present},
-		ActionGiven{NewAction: NewAction{ID: "a1", Text: "Public"}}, ItemBegun{"i2"},
-		ActionGiven{NewAction: NewAction{ID: "a2", Text: secretMarker}},
+		ActionGiven{ID: "a1", Text: "Public"}, ItemBegun{"i2"},
+		ActionGiven{ID: "a2", Text: secretMarker},
 		openMotion("r1", ShowOfHands), MotionLeft{Round: "r1", State: PutOff},
 		ConfidentialitySet{Item: "i2", Confidential: true})
 	if got := r.m.ConfidentialBusinessNotCarriedOver(); got != (LeftBehind{Actions: 1, Matters: 1}) {

@@ -110,14 +110,16 @@ func (r *harness) planConsent() {
 // statedOnRow returns the event payload that carries the motion of "consent" with the given index.
 func statedOnRow(id ID, index int, words string) ResultStated {
 	motion := Motion{Row: MotionRow{"consent", index}}
-	return ResultStated{ID: id, Question: words, Motion: motion, Statement: Statement{Word: WordCarried}}
+	return ResultStated{ID: id, Question: words, Motion: motion, Word: WordCarried}
 }
 
 func init() {
 	goldenRecords["every-planned-motion"] = func(r *harness) {
 		r.planConsent()
-		opened := RoundOpened{ID: "m1", Question: "Mở hai cửa sổ", Rule: new(MotionRule())}
-		opened.Row = MotionRow{"consent", 0}
+		opened := RoundOpened{
+			ID: "m1", Question: "Mở hai cửa sổ", Rule: new(MotionRule()),
+			Row: MotionRow{"consent", 0},
+		}
 		r.do(opened, MotionLeft{"m1", PutOff, ""})
 
 		opened.ID, opened.Debated = "m2", true

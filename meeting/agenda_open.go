@@ -43,7 +43,7 @@ func (b AgendaLeftOpen) apply(m *Meeting, _ Event) {
 	m.Unnumbered = m.Unnumbered || b.AsTyped
 	m.storedPlan, m.storesPlan, m.storesMotions = nil, false, false // headings come and go
 	if b.Item != "" {
-		m.Items = []*Item{{NewItem: NewItem{ID: b.Item, Type: Other}, Level: 1}}
+		m.Items = []*Item{{ID: b.Item, Type: Other, Level: 1}}
 		m.renameItem(m.Items[0], "")
 	}
 	for _, it := range m.Items {
@@ -88,7 +88,7 @@ func (m *Meeting) recurringAgenda() *Meeting {
 	}
 	headed := *m
 	headed.Unnumbered = true
-	approval := &Item{NewItem: NewItem{ID: "approval", Type: LastTime}, Level: 1}
+	approval := &Item{ID: "approval", Type: LastTime, Level: 1}
 	headed.Items = append([]*Item{approval}, filter(m.Items, func(it *Item) bool {
 		approvesMinutes := it.Type == LastTime || (it.Type == Other && ItemTypeOf(it.Name) == LastTime)
 		return !it.Untitled && !approvesMinutes

@@ -9,7 +9,7 @@ func init() {
 	goldenRecords["every-open-agenda"] = func(r *harness) {
 		r.openEmpty()
 		r.do(ItemChanged{NewItem{ID: "i1", Name: "Quỹ của tổ", Type: Other}})
-		r.do(ItemInserted{NewItem: NewItem{ID: "i2", Name: "Điểm danh", Type: Other}, Before: "i1"})
+		r.do(ItemInserted{ID: "i2", Name: "Điểm danh", Type: Other, Before: "i1"})
 		r.do(EventToMarkEnteredAfterMeeting(r.m.Info), Closed{Draft: true})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return AgendaLeftOpen{Item: "open"} })
@@ -50,10 +50,10 @@ func (r *harness) wantHeadings(want ...string) {
 func TestAgendaLeftOpen_NumbersItemsAsTheyStand(t *testing.T) {
 	r := newHarness(t).openEmpty()
 	r.wantRefusal(Undone{r.m.Head().Seq}, ErrNothingToUndo)
-	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "B", Type: Other}})
+	r.do(ItemInserted{ID: "b", Name: "B", Type: Other})
 	r.wantHeadings("Nội dung họp", "1. B")
 	r.do(ItemChanged{NewItem{ID: "i1", Name: "A", Type: Other}}, ItemBegun{"b"})
-	r.do(ItemInserted{NewItem: NewItem{ID: "c", Name: "C", Type: Other}, Before: "b"}, ItemMoved{"b", "i1"})
+	r.do(ItemInserted{ID: "c", Name: "C", Type: Other, Before: "b"}, ItemMoved{"b", "i1"})
 	r.wantHeadings("1. B", "2. A", "3. C")
 	if it := r.m.Item("c"); it.Inserted || !r.m.ItemFirstStartTime(r.m.Item("b")).IsZero() {
 		t.Errorf("an item counts as added, or as taken in another order: %+v", it)
@@ -62,7 +62,7 @@ func TestAgendaLeftOpen_NumbersItemsAsTheyStand(t *testing.T) {
 
 func TestNextMeeting_OffersHeadingsOfOpenAgenda(t *testing.T) {
 	r := newHarness(t).openEmpty()
-	r.do(ItemInserted{NewItem: NewItem{ID: "b", Name: "Quỹ", Type: Other}}, ItemBegun{"b"}, Closed{Draft: true})
+	r.do(ItemInserted{ID: "b", Name: "Quỹ", Type: Other}, ItemBegun{"b"}, Closed{Draft: true})
 	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)

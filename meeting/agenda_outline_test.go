@@ -121,7 +121,7 @@ func TestOutline_ChangesBeforeMeeting(t *testing.T) {
 	r.wantRefusal(ItemMoved{"b", "c"}, ErrNoChange)
 	r.wantRefusal(r.m.RelabelItem(item("a"), strings.Repeat("x", MaxLabel+1)), ErrItemLabel)
 	stale := r.m.OutdentItem(item("f"))
-	r.do(ItemInserted{NewItem: NewItem{ID: "g", Name: "G", Type: Other}, Before: "d"})
+	r.do(ItemInserted{ID: "g", Name: "G", Type: Other, Before: "d"})
 	r.wantRefusal(stale, ErrAgendaChanged)
 	r.do(ItemRemoved{"b"})
 	r.wantOutline("1. G|2. D|>2.1 C|3. F|4. A|5. E")

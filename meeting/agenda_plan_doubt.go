@@ -56,7 +56,7 @@ func (g *planGuess) plannedMentions(own mention) (mentions []mention) {
 			continue
 		}
 
-		t := cmp.Or(g.m.Election(b.Election), &Election{NewElection: NewElection{Name: b.Offer}})
+		t := cmp.Or(g.m.Election(b.Election), &Election{Name: b.Offer})
 		it := cmp.Or(g.m.Item(b.Item), g.recorded.Item(b.Item))
 		if it != nil && name.Search(t.Name) == own.award {
 			mentions = append(mentions, mention{own.award, it.ID, it.Name})

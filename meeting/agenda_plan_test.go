@@ -125,7 +125,7 @@ func TestBusinessPlaced_RefusesVoteBeforeItsSource(t *testing.T) {
 
 func TestBusinessPlaced_OutlivesStruckItem(t *testing.T) {
 	r := plannedHarness(t, nil)
-	r.do(ItemBegun{"i1"}, ItemInserted{NewItem: NewItem{ID: "new", Name: "Bầu cử", Type: Other}, Before: "i4"})
+	r.do(ItemBegun{"i1"}, ItemInserted{ID: "new", Name: "Bầu cử", Type: Other, Before: "i4"})
 	inserted := r.m.Head().Seq
 	r.do(r.m.EventToPlace(votedAt("a", "new")))
 	r.do(Revised{Head: r.m.Head().Seq, Splices: []Splice{{Seq: inserted, Remove: true}}})
@@ -220,7 +220,7 @@ func TestWaitingMotions_UsesOneRowForEachDecision(t *testing.T) {
 		PlanRow{Moving, "", "Sửa mái", "i2", false}, PlanRow{Moving, "", "Sửa mái", "i3", false})
 	r.do(ItemBegun{"i1"}, everyonePresent, ItemBegun{"i2"})
 	for _, step := range [][2]string{{"Sửa mái", "Mua loa"}, {"Thuê loa", "Sơn cổng"}, {"Thay cổng", ""}} {
-		r.do(ResultStated{ID: r.newID(), Question: step[0], Statement: Statement{Word: WordCarried}})
+		r.do(ResultStated{ID: r.newID(), Question: step[0], Word: WordCarried})
 		if got := r.m.Proposed(r.m.Item("i2")); got != step[1] {
 			t.Errorf("after %q the next motion is %q, want %q", step[0], got, step[1])
 		}

@@ -200,9 +200,9 @@ func TestProgrammeSet_ReachesNextMeetingWithoutConfidentialLines(t *testing.T) {
 
 func TestGuestsFor_TellsOfficesApartByAccents(t *testing.T) {
 	r := newHarnessWithProgramme(t, "a - 0")
-	r.do(GuestAdded{Guest: Guest{ID: "deputy", Person: Person{Name: "Lê Văn Na", Office: "Thứ trưởng"}}})
+	r.do(GuestAdded{ID: "deputy", Person: Person{Name: "Lê Văn Na", Office: "Thứ trưởng"}})
 	for who, want := range map[string]bool{"Thứ trưởng": true, "thu truong": true, "Thủ trưởng các đơn vị": false} {
-		if got := r.m.GuestsFor(&Item{NewItem: NewItem{Who: who}}) != nil; got != want {
+		if got := r.m.GuestsFor(&Item{Who: who}) != nil; got != want {
 			t.Errorf("%q names the guest: %v", who, got)
 		}
 	}
@@ -210,13 +210,13 @@ func TestGuestsFor_TellsOfficesApartByAccents(t *testing.T) {
 
 func TestExpectedPresenter_IsOnlyThePersonNamed(t *testing.T) {
 	r := newHarnessWithProgramme(t, "a - 0")
-	r.do(GuestAdded{Guest: Guest{ID: "na", Person: Person{Name: "Văn Na", Office: "Thứ trưởng"}}},
-		GuestAdded{Guest: Guest{ID: "mit", Person: Person{Name: "Tạ Mít"}}})
+	r.do(GuestAdded{ID: "na", Person: Person{Name: "Văn Na", Office: "Thứ trưởng"}},
+		GuestAdded{ID: "mit", Person: Person{Name: "Tạ Mít"}})
 	for who, want := range map[string]bool{
 		"Đ/c Văn Na, Trưởng đoàn": true, "Thứ trưởng Văn Na": true, "Đ/c Thứ trưởng Văn Na": true,
 		"Đ/c Lê Văn Na": false, "Đ/c Lê Ổi và đ/c Văn Na": false, "Văn Na, Tạ Mít": false,
 	} {
-		if p, known := r.m.ExpectedPresenter(&Item{NewItem: NewItem{Who: who}}); known != want {
+		if p, known := r.m.ExpectedPresenter(&Item{Who: who}); known != want {
 			t.Errorf("%q gives %v, known: %v", who, p, known)
 		}
 	}

@@ -152,7 +152,7 @@ func (s Secrets) publicItems(m *Meeting) (items []*Item) {
 		}
 
 		public := &Item{
-			NewItem: NewItem{ID: it.ID, Name: it.Name, Type: it.Type}, Number: it.Number, Level: it.Level,
+			ID: it.ID, Name: it.Name, Type: it.Type, Number: it.Number, Level: it.Level,
 			Label: it.Label, outlineNumber: it.outlineNumber, Inserted: it.Inserted, Skipped: it.Skipped,
 			Written: it.Written, Untitled: it.Untitled, Disposal: it.Disposal, renumbered: it.renumbered,
 			Slot: it.Slot.withoutLines(),

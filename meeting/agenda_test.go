@@ -108,7 +108,7 @@ func TestNumberItems_KeepsNumbersDuringMeeting(t *testing.T) {
 		return strings.Join(all, ", ")
 	}
 	more := func(id, before ID) ItemInserted {
-		return ItemInserted{NewItem: NewItem{ID: id, Name: "Việc đột xuất " + string(id), Type: Other}, Before: before}
+		return ItemInserted{ID: id, Name: "Việc đột xuất " + string(id), Type: Other, Before: before}
 	}
 	r.do(Created{defaultSetup()}, ItemMoved{Item: "i3", Before: "i1"}, ItemMoved{Item: "i3"})
 	r.now = plannedStart

@@ -8,14 +8,14 @@ import (
 )
 
 func proxyFor(principal, holder ID) HoldingGiven {
-	return HoldingGiven{Holding: Holding{
+	return HoldingGiven{
 		ID: "for-" + principal, Route: ByProxy, Principal: Party{Unit: principal}, People: 1, Votes: 1,
 		Holder: Party{Unit: holder},
-	}}
+	}
 }
 
 func votesByPost(id ID, n People) HoldingGiven {
-	return HoldingGiven{Holding: Holding{ID: id, Route: ByPost, People: n, Votes: Votes(n)}}
+	return HoldingGiven{ID: id, Route: ByPost, People: n, Votes: Votes(n)}
 }
 
 func votesForAndAgainst(agree, against int) tally.Totals {

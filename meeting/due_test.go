@@ -189,7 +189,7 @@ func TestProposed_DerivesMotionFromItemName(t *testing.T) {
 		"Approval of the minutes and close":                  "That the minutes be approved",
 		"Report on 2020":                                     "",
 	} {
-		if got := (&Meeting{}).Proposed(&Item{NewItem: NewItem{Name: name}}); got != want {
+		if got := (&Meeting{}).Proposed(&Item{Name: name}); got != want {
 			t.Errorf("%q asks for %q, want %q", name, got, want)
 		}
 	}

@@ -157,13 +157,13 @@ func init() {
 	goldenRecords["every-bare-result"] = func(r *harness) {
 		r.beginWithOffices()
 		r.do(VacancyNoted{"head", true}, VacancyNoted{"head", false}, VacancyNoted{"head", true},
-			ResultStated{ID: "r1", Question: "Mua máy", Statement: Statement{Word: WordCarried}, Amended: true},
-			ResultStated{ID: "r2", Question: "Bán xe", Statement: Statement{Word: WordLost, Assent: Unanimous}},
+			ResultStated{ID: "r1", Question: "Mua máy", Word: WordCarried, Amended: true},
+			ResultStated{ID: "r2", Question: "Bán xe", Word: WordLost, Assent: Unanimous},
 			AmendmentNoted{"r2", true},
 			Nominated{"deputy", NewNominee{ID: "n1", Unit: "u1"}},
 			Nominated{"deputy", NewNominee{ID: "n2", Unit: "u2"}},
 			NominationsClosed{"deputy"}, RoundOpened{ID: "r3", Election: "deputy"},
-			ResultStated{Round: "r3", Winners: []ID{"n2"}, Statement: Statement{By: ByBallot}}, Closed{Draft: true})
+			ResultStated{Round: "r3", Winners: []ID{"n2"}, By: ByBallot}, Closed{Draft: true})
 	}
 	sampleBodies = append(sampleBodies,
 		func(r *harness) Body {

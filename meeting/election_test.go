@@ -233,9 +233,10 @@ func init() {
 		s := defaultSetup()
 		s.Info.Submitter = NoneChosen
 		r.do(Created{s}, GroupsSet{Groups: []Group{{Name: "Khách mời", Role: OwnGroup}}}, ItemBegun{"i1"},
-			MotionSubmitted{Item: "i1", Submission: Submission{
-				ID: "s1", Question: "Sửa điều lệ", Rule: MotionRule(), Motion: Motion{Special: true},
-			}})
+			MotionSubmitted{
+				Item: "i1",
+				ID:   "s1", Question: "Sửa điều lệ", Rule: MotionRule(), Special: true,
+			})
 	}
 }
 

@@ -194,7 +194,7 @@ func TestDues_SeeTypedText(t *testing.T) {
 func TestFind_FindsTextNotesAndItems(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	r.do(ItemNoted{"i1", "The boiler was inspected"}, SpeechNoted{Speech: "s1", Note: "Asked about the mower"},
-		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Sale of the pavilion", Type: Other}},
+		ItemInserted{ID: "i9", Name: "Sale of the pavilion", Type: Other},
 		writeText("t1", ItemSection("i2"), "First line", "- A **new** roof", "| Lamp | 31 |"),
 		writeText("t2", ItemSection("i2"), "A deleted hedge"), reword("text/t2", EntryWording{}),
 		reword(DecisionKey("d1"), EntryWording{Lines: []string{"Agreed without demur"}}))
@@ -219,7 +219,7 @@ func TestFind_FindsTextNotesAndItems(t *testing.T) {
 
 func TestDeferred_OmitsItemThatIsWrittenUp(t *testing.T) {
 	r := newHarnessAt(t, "finishing")
-	r.do(ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Type: Other}})
+	r.do(ItemInserted{ID: "i9", Name: "Việc khác", Type: Other})
 	before := len(r.m.DeferredAgendaItems())
 	r.do(writeText("t1", ItemSection("i9"), "Đã bàn"))
 	if after := len(r.m.DeferredAgendaItems()); before != 1 || after != 0 {

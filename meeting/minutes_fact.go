@@ -203,7 +203,7 @@ func (c factChange) apply(m *Meeting) {
 // one of substance, whatever its words.
 func (c factChange) add(m *Meeting) {
 	if id := c.key.ActionID(); id != "" {
-		m.Actions = append(m.Actions, &Action{NewAction: NewAction{ID: id, Text: c.Text}, At: c.at})
+		m.Actions = append(m.Actions, &Action{ID: id, Text: c.Text, At: c.at})
 		return
 	}
 	m.addDecision(Decision{ID: c.key.DecisionID(), Text: c.Text, At: c.at, matter: Business})
@@ -260,8 +260,8 @@ func (m *Meeting) currentWording(key EntryKey, stored EntryWording) EntryWording
 		return stored
 	}
 	text, corrected := strings.Join(stored.Lines, "\n"), now.Text
-	if at := strings.LastIndex(text, old); at >= 0 {
-		corrected = text[:at] + now.Text + text[at+len(old):]
+	if before, after, found := strings.CutLast(text, old); found {
+		corrected = before + now.Text + after
 	}
 	stored.Lines = strings.Split(corrected, "\n")
 	return stored

@@ -34,7 +34,7 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 func TestNextMeeting_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
-		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Type: Other}})
+		ItemInserted{ID: "i9", Name: "Trụ sở", Type: Other})
 	r.do(ItemNoted{"i9", "Có báo giá"}, Closed{})
 	for _, take := range []bool{false, true} {
 		bodies, err := nextMeeting(r.m, r.newID)
@@ -61,7 +61,7 @@ func TestNextMeeting_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 
 func TestNextMeeting_KeepsWaitingMotionSpecial(t *testing.T) {
 	r := newHarness(t)
-	motion := Submission{ID: "s1", Question: "Sửa điều lệ", Rule: MotionRule(), Motion: Motion{Special: true}}
+	motion := Submission{ID: "s1", Question: "Sửa điều lệ", Rule: MotionRule(), Special: true}
 	r.do(Created{defaultSetup()}, MotionSubmitted{"i2", motion}, ItemBegun{"i1"}, Closed{})
 	bodies, err := nextMeeting(r.m, r.newID)
 	if err != nil {

@@ -246,10 +246,10 @@ func heldBoard(t *testing.T, day dayFacts) *meeting.Meeting {
 	rows := append(onlyWith(day, withMotionRow,
 		meeting.PlanRow{Type: meeting.Moving, Offer: "That the gate be sold", Item: "field"}),
 		meeting.PlanRow{Type: meeting.Moving, Offer: "That the roof be mended", Item: "roof"})
-	staff := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{Group: "Staff", NoVote: true}}
+	staff := meeting.PersonParticipation{ID: "di", Group: "Staff", NoVote: true}
 	recordIn(t, m,
 		meeting.AgendaPlanned{Items: append(agenda, onlyWith(day, withMotionItem, item("mow", "That we mow"))...)},
-		meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "field", Slot: meeting.Slot{Lines: lines}}}},
+		meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "field", Lines: lines}}},
 		meeting.BusinessPlaced{Rows: rows, Replace: true},
 		meeting.HouseStyleSet{HouseStyle: boardStyle(day)},
 		meeting.ParticipationSet{People: []meeting.PersonParticipation{staff}},
@@ -279,7 +279,7 @@ func holdBoard(t *testing.T, m *meeting.Meeting, day dayFacts) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	recordIn(t, m, declared, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "task", Text: "Buy string"}},
+	recordIn(t, m, declared, meeting.ActionGiven{ID: "task", Text: "Buy string"},
 		meeting.ItemSetAside{Item: "roof", Disposal: meeting.ItemPostponed})
 
 	on(withMotionItem, meeting.ItemBegun{Item: "mow"})
@@ -420,7 +420,7 @@ func TestCopy_KeepsTheWordsOfPostponedBusiness(t *testing.T) {
 		}
 		row := meeting.PlanRow{Type: meeting.Moving, Offer: motion, Item: "pay"}
 		recordIn(t, last, meeting.AgendaPlanned{Items: agenda},
-			meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "pay", Slot: meeting.Slot{Lines: []string{motion}}}}},
+			meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: "pay", Lines: []string{motion}}}},
 			meeting.BusinessPlaced{Rows: []meeting.PlanRow{row}, Replace: true}, meeting.ItemBegun{Item: "field"},
 			meeting.ItemSetAside{Item: "pay", Disposal: meeting.ItemPostponed}, meeting.Closed{})
 

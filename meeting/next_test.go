@@ -103,12 +103,10 @@ func newMeetingWithCarryOvers(t testingT) *harness {
 		ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Type: Other, Minutes: 15}, "i3", false})
 	r.do(ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Type: Discussion, Minutes: 5}}, ItemSkipped{"i4", ""})
 	r.do(ActionGiven{
-		NewAction: NewAction{
-			ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31",
-		},
+		ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31",
 	},
 		ActionDone{"v1", true})
-	r.do(ActionGiven{NewAction: NewAction{ID: "v2", Text: "Mới, còn"}},
+	r.do(ActionGiven{ID: "v2", Text: "Mới, còn"},
 		PledgeGiven{NewAction{ID: "v3", Text: "Giao ước"}})
 	r.do(HeadsAnnounced{
 		Heads{
@@ -196,7 +194,7 @@ func TestNextMeeting_MinimalMeetingAndErrors(t *testing.T) {
 	if len(m.Items) != 4 || m.ClusterHeads != nil || m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
 		t.Errorf("%+v", m)
 	}
-	r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm"}})
+	r.do(ActionGiven{ID: "v1", Text: "Làm"})
 	m = setUpNextMeeting(t, r.m).m
 	it := m.Items[4]
 	if it.Type != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
@@ -282,7 +280,7 @@ func TestNextMeeting_AddsEnglishTextToEnglishMeeting(t *testing.T) {
 	}
 	r := newHarness(t)
 	r.do(Created{s}, ItemBegun{s.Items[0].ID},
-		ActionGiven{NewAction: NewAction{ID: "v1", Text: "Thank the hosts"}})
+		ActionGiven{ID: "v1", Text: "Thank the hosts"})
 	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2027, Head: Person{Name: "Tim Day"}}})
 	m := setUpNextMeeting(t, r.m).m
 	if m.Info.Locale != s.Info.Locale || m.FollowUps()[0].Origin != "Annual General Meeting 2026" {
@@ -343,8 +341,8 @@ func TestNextMeeting_CarriesOnlyOpenActionsOfFrequentMeeting(t *testing.T) {
 	}
 	r := newHarness(t)
 	r.do(Created{s}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Nguyễn Văn An"}}}, ItemBegun{s.Items[0].ID})
-	r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm xong ngay"}}, ActionDone{"v1", true},
-		ActionGiven{NewAction: NewAction{ID: "v2", Text: "Làm tiếp"}})
+	r.do(ActionGiven{ID: "v1", Text: "Làm xong ngay"}, ActionDone{"v1", true},
+		ActionGiven{ID: "v2", Text: "Làm tiếp"})
 	second := setUpNextMeeting(t, r.m)
 	m := second.m
 	all, origin := m.FollowUps(), "Họp giao ban ngày "+plannedStart.In(Zone).Format("02/01/2006")
@@ -368,7 +366,7 @@ func TestNextMeeting_CarriesPostponedMotion(t *testing.T) {
 	r.do(Created{defaultSetup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
 	rule := MotionRule()
 	putOff := func(r *harness, id ID, words string) {
-		r.do(RoundOpened{ID: id, Question: words, Rule: &rule, Motion: Motion{Mover: "Vụ Tổ chức cán bộ"}},
+		r.do(RoundOpened{ID: id, Question: words, Rule: &rule, Mover: "Vụ Tổ chức cán bộ"},
 			MotionLeft{id, PutOff, ""})
 	}
 	putOff(r, "m1", "Thông qua quyết toán năm 2020")
@@ -514,7 +512,7 @@ func TestNextMeeting_PositionOfPostponedMotion(t *testing.T) {
 		rule := MotionRule()
 		r := newHarness(t)
 		r.do(Created{s}, UnitsMarked{[]ID{"u1"}, Present}, ItemBegun{s.Items[0].ID},
-			ActionGiven{NewAction: NewAction{ID: "v1", Text: "Làm tiếp"}})
+			ActionGiven{ID: "v1", Text: "Làm tiếp"})
 		r.do(RoundOpened{ID: "m1", Question: "Đổi tên", Rule: &rule}, MotionLeft{"m1", PutOff, ""})
 		var parts []string
 		for _, it := range setUpNextMeeting(t, r.m).m.Items[:5] {

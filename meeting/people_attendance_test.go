@@ -252,7 +252,7 @@ func newRandomAttendance(t *rapid.T) *randomAttendance {
 	setup.Items[0].Type = Other // so that the head of the minutes reports the quorum
 	a.r.do(Created{setup})
 	if a.upTo(2) == 2 {
-		b := VotesWeighted{Weighting: Weighting{Measure: Shares, QuorumInVotes: a.coinFlip()}}
+		b := VotesWeighted{Measure: Shares, QuorumInVotes: a.coinFlip()}
 		for i, u := range a.r.m.Units {
 			b.Stakes = append(b.Stakes, MemberStake{u.ID, Stake(2+i) * WholeStake})
 		}

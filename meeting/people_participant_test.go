@@ -20,7 +20,7 @@ func TestWithUnit_JoinsPositionAndUnit(t *testing.T) {
 		{"", "Vụ Biển", "Vụ Biển"},
 		{"Kế toán", "", "Kế toán"},
 	} {
-		p := Participant{Person: Person{Name: "Lê A", Office: c.position}, Unit: c.unit}
+		p := Participant{Name: "Lê A", Office: c.position, Unit: c.unit}
 		if got := new(Meeting).WithOrganisationInJobTitle(p).Office; got != c.want {
 			t.Errorf("%q of %q is %q, want %q", c.position, c.unit, got, c.want)
 		}

@@ -229,7 +229,7 @@ func TestDecodeBody_IsStrict(t *testing.T) {
 // work for every event version without code for each.
 func TestRoundOf_FindsTargetOfAnyEvent(t *testing.T) {
 	m := &Meeting{
-		Elections: []*Election{{NewElection: NewElection{ID: "t1"}}},
+		Elections: []*Election{{ID: "t1"}},
 		Rounds:    []*Round{{ID: "r1", Election: "t1"}},
 		Decisions: []*Decision{{ID: "d1"}},
 	}
@@ -241,8 +241,8 @@ func TestRoundOf_FindsTargetOfAnyEvent(t *testing.T) {
 		{RoundOpenedFirst{ID: "r1", Election: "t1"}, true, false, true},
 		{PaperSealed{Round: "r1"}, true, false, false},
 		{RoundSettled{ID: "s1", Round: "r1"}, true, false, false},
-		{Nominated{Election: "t1", NewNominee: NewNominee{ID: "x1"}}, false, false, true},
-		{HeadsAnnounced{Heads: Heads{ID: "d1"}}, false, true, false},
+		{Nominated{Election: "t1", ID: "x1"}, false, false, true},
+		{HeadsAnnounced{ID: "d1"}, false, true, false},
 		{DecisionChanged{Decision: "d1"}, false, false, false},
 		{ItemNoted{Item: "r1"}, false, false, false},
 		{PaperSealed{Round: "r2"}, false, false, false},

@@ -380,7 +380,7 @@ var states = []state{
 		r.now = plannedStart
 		r.do(ItemBegun{"i1"}, ItemFinished{"i1"})
 		r.do(DecisionMade{"d1", "Thông qua chương trình"}, PledgeSigned{[]ID{"u1"}, ""})
-		r.do(ActionGiven{NewAction: NewAction{ID: "v1", Text: "Đổi mới nội dung thi đua", Due: "2021-03-31"}})
+		r.do(ActionGiven{ID: "v1", Text: "Đổi mới nội dung thi đua", Due: "2021-03-31"})
 	}},
 	{"item", "idle", func(r *harness) { r.do(ItemBegun{"i2"}) }},
 	{"undone", "item", func(r *harness) { r.do(ItemNoted{"i2", "Báo cáo dài"}); r.undo() }},
@@ -501,7 +501,7 @@ var sampleBodies = []func(r *harness) Body{
 	},
 	func(*harness) Body { return ElectionChanged{defaultSetup().Elections[0].WithRecipients()} },
 	func(*harness) Body {
-		return RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(MotionRule()), Motion: Motion{About: Business}}
+		return RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(MotionRule()), About: Business}
 	},
 	func(*harness) Body {
 		i := defaultSetup().Info
@@ -627,7 +627,7 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body {
 		motion := MotionRule()
 		return RoundOpened{
-			ID: "r9", Question: "Thông qua chương trình", Rule: &motion, Motion: Motion{Mover: "Văn phòng Bộ"},
+			ID: "r9", Question: "Thông qua chương trình", Rule: &motion, Mover: "Văn phòng Bộ",
 		}
 	},
 	func(*harness) Body { return MotionLeft{"r1", PutOff, "2021-01-15"} },
@@ -743,10 +743,10 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return PledgeStruck{"u1", "Ghi nhầm"} },
 	func(*harness) Body { return TaskGiven{"v8", "d1", "Văn phòng Bộ", "Thanh tra Bộ", "2021-03-31"} },
 	func(*harness) Body {
-		return ActionGiven{NewAction: NewAction{ID: "v9", Text: "Khen thưởng thực chất"}}
+		return ActionGiven{ID: "v9", Text: "Khen thưởng thực chất"}
 	},
 	func(*harness) Body {
-		return ActionChanged{NewAction: NewAction{ID: "v1", Text: "Đổi mới hình thức thi đua"}}
+		return ActionChanged{ID: "v1", Text: "Đổi mới hình thức thi đua"}
 	},
 	func(*harness) Body {
 		return ActionGiven{NewAction{ID: "v9", Text: "Khen thưởng thực chất"}, "Thanh tra Bộ"}
@@ -817,7 +817,7 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return GroupsSet{Groups: []Group{{Name: "Nhân dân", Unnamed: 12}}} },
 	func(*harness) Body { return AttendanceCounted{HeadCount{Members: 48}} },
 	func(*harness) Body {
-		return ResultStated{ID: "r9", Question: "Mua máy", Statement: Statement{Word: WordNoted}}
+		return ResultStated{ID: "r9", Question: "Mua máy", Word: WordNoted}
 	},
 	func(r *harness) Body {
 		r.addUnopposedElection()

@@ -362,7 +362,7 @@ var randomBodies = map[string]func(d generator) Body{
 	"round-opened/4": func(d generator) Body {
 		motion := d.rule()
 		b := RoundOpened{
-			ID: d.r.newID(), Question: d.text(), Rule: &motion, Motion: Motion{Mover: d.text(), Seconder: "ba"},
+			ID: d.r.newID(), Question: d.text(), Rule: &motion, Mover: d.text(), Seconder: "ba",
 		}
 		if d.coinFlip() {
 			b.Amends, b.Reads = d.likelyOpenRound(), d.text()
@@ -387,7 +387,7 @@ var randomBodies = map[string]func(d generator) Body{
 			ID:       d.r.newID(),
 			Question: "Cụm 1. lập quỹ 2. " + string(d.r.newID()),
 			Rule:     new(d.rule()),
-			Motion:   Motion{About: Matters()[d.upTo(4)]},
+			About:    Matters()[d.upTo(4)],
 		}
 	},
 	"motion-left/1": func(d generator) Body {
@@ -477,10 +477,10 @@ var randomBodies = map[string]func(d generator) Body{
 	"pledge-struck/1": func(d generator) Body { return PledgeStruck{d.unit(), d.text()} },
 	"task-given/1":    func(d generator) Body { return TaskGiven{d.r.newID(), d.decision(), d.text(), d.text(), ""} },
 	"directive-given/1": func(d generator) Body {
-		return ActionGiven{NewAction: NewAction{ID: d.r.newID(), Text: d.text()}}
+		return ActionGiven{ID: d.r.newID(), Text: d.text()}
 	},
 	"directive-changed/1": func(d generator) Body {
-		return ActionChanged{NewAction: NewAction{ID: d.action(), Text: d.text()}}
+		return ActionChanged{ID: d.action(), Text: d.text()}
 	},
 	"directive-given/2": func(d generator) Body {
 		return ActionGiven{NewAction{ID: d.r.newID(), Text: d.text()}, d.text()}

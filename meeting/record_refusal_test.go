@@ -174,7 +174,7 @@ var generalRefusals = []refusalCase{
 		return ItemInserted{NewItem{ID: "i9", Name: "Nghỉ", Type: Other, Minutes: 1500}, "", false}
 	}, ErrRange},
 	{"an item of no part", "item", func(*harness) Body {
-		return ItemInserted{NewItem: NewItem{ID: "i9", Name: "Nghỉ"}}
+		return ItemInserted{ID: "i9", Name: "Nghỉ"}
 	}, ErrUnknown},
 	{"an item into the plan of a running meeting", "item", func(*harness) Body {
 		return ItemInserted{NewItem{ID: "i9", Name: "Nghỉ", Type: Other}, "", true}
@@ -218,7 +218,7 @@ var generalRefusals = []refusalCase{
 	{"to strike an unknown unit's signature", "item", func(*harness) Body { return PledgeStruck{"u9", ""} }, ErrUnknown},
 	{"to strike what is not signed", "item", func(*harness) Body { return PledgeStruck{"u2", ""} }, ErrNoChange},
 	{"a directive without words", "item", func(*harness) Body {
-		return ActionGiven{NewAction: NewAction{ID: "v9"}}
+		return ActionGiven{ID: "v9"}
 	}, ErrEmpty},
 	{"the same directive", "item", func(r *harness) Body {
 		return ActionChanged{NewAction: r.m.findAction("v1").NewAction}
@@ -655,7 +655,7 @@ var countRefusals = []refusalCase{
 		lastOf(RecountEnded{"r1"}, DifferenceSettled{Round: "r1", Paper: 4, Absent: true, Spoiled: "rách"}), ErrRange,
 	},
 	{"an absent paper with votes", "recounting", lastOf(RecountEnded{"r1"},
-		DifferenceSettled{Round: "r1", Paper: 4, Absent: true, PaperVotes: PaperVotes{Votes: 5}}), ErrRange},
+		DifferenceSettled{Round: "r1", Paper: 4, Absent: true, Votes: 5}), ErrRange},
 
 	{"over a million papers", "opened", lastOf(PapersIssued{Round: "r1", Issued: 1_000_001}), ErrRange},
 	{"votes on unweighted papers", "issued", lastOf(PapersIssued{"r1", 4, 950}), ErrWrongMethod},

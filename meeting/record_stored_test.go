@@ -92,7 +92,7 @@ var goldenRecords = map[string]func(r *harness){
 		more.For = Anybody
 		r.do(ElectionChanged{more}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 		r.do(RoundOpened{
-			ID: "r1", Question: "Thông qua chương trình công tác", Rule: &by, Motion: Motion{About: Business},
+			ID: "r1", Question: "Thông qua chương trình công tác", Rule: &by, About: Business,
 		})
 		r.do(TotalsEntered{"r1", handTotals(4, 0)})
 		r.declare("r1")
@@ -140,10 +140,10 @@ var goldenRecords = map[string]func(r *harness){
 	"every-holding": func(r *harness) {
 		r.do(Created{defaultSetup()}, QuorumBasisSet{WithPost}, proxyFor("u3", "u1"), ItemBegun{"i1"},
 			UnitsMarked{[]ID{"u1", "u2"}, Present},
-			HoldingGiven{Holding: Holding{
+			HoldingGiven{
 				ID: "h1", Route: ByProxy, Principal: Party{Unit: "u4"}, People: 1, Votes: 1,
 				Holder: Party{Name: "Luật sư Mẫu"}, Instructions: "Tán thành", Item: "i1",
-			}},
+			},
 			openMotion("r1", ShowOfHands),
 			HoldingGiven{Holding{ID: "h2", Route: ByPost, People: 1, Votes: 1, Round: "r1"}, true},
 			TotalsEntered{"r1", votesForAndAgainst(2, 3)})
@@ -183,7 +183,7 @@ var goldenRecords = map[string]func(r *harness){
 		r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 		r.do(RoundOpened{ID: "r1", Question: "Họp hằng quý", Rule: &motion}, TotalsEntered{"r1", totals})
 		r.declare("r1")
-		r.do(ResultStated{ID: "r2", Question: "Mua máy", Statement: Statement{Word: WordCarried, By: ByHands}},
+		r.do(ResultStated{ID: "r2", Question: "Mua máy", Word: WordCarried, By: ByHands},
 			NextDateSet{NextDate{Words: "sau hai tháng"}}, Closed{})
 	},
 	"every-write-up":      recordWriteUp,
@@ -196,7 +196,7 @@ var goldenRecords = map[string]func(r *harness){
 			return MotionSubmitted{
 				"i2",
 				Submission{
-					ID: id, Question: text, Rule: MotionRule(), Motion: Motion{Mover: "Thanh tra Bộ", About: Business},
+					ID: id, Question: text, Rule: MotionRule(), Mover: "Thanh tra Bộ", About: Business,
 				},
 			}
 		}
@@ -256,7 +256,7 @@ var goldenRecords = map[string]func(r *harness){
 	"every-mover": func(r *harness) {
 		motion := MotionRule()
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
-		r.do(RoundOpened{ID: "r1", Question: "Họp hằng quý", Rule: &motion, Motion: Motion{Mover: "Văn phòng Bô"}},
+		r.do(RoundOpened{ID: "r1", Question: "Họp hằng quý", Rule: &motion, Mover: "Văn phòng Bô"},
 			TotalsEntered{"r1", handTotals(4, 0)})
 		r.declare("r1")
 		r.do(MoversCorrected{"r1", "Văn phòng Bộ", "Thanh tra Bộ"}, Closed{})
@@ -402,7 +402,7 @@ var goldenRecords = map[string]func(r *harness){
 		setup := defaultSetup()
 		site := NewElection{ID: "site", Name: "Địa điểm", Rule: setup.Elections[0].Rule, For: Options}
 		r.do(Created{setup}, ElectionAdded{site})
-		r.do(Nominated{Election: site.ID, NewNominee: NewNominee{ID: "n1", Name: "Góc vườn phía bắc"}})
+		r.do(Nominated{Election: site.ID, ID: "n1", Name: "Góc vườn phía bắc"})
 	},
 	"every-counted-heads": func(r *harness) { // next year's heads, chosen by a show of hands
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, everyonePresent)
@@ -763,7 +763,7 @@ func recordEdits(r *harness) {
 	r.redo()
 	r.do(Closed{Draft: true}, SpeechAdded{NewSpeech{ID: "s1", Speaker: "Trần Thị B"}, "i2"},
 		SpeechNoted{"s1", "- Tán thành", true}, DecisionMade{"d2", "Họp hằng quý"},
-		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Type: Other}})
+		ItemInserted{ID: "i9", Name: "Việc khác", Type: Other})
 	r.do(MinutesEdited{Orders: []SectionOrder{{ItemSection("i9"), []EntryKey{DecisionKey("d2"), TypedTextKey("t2")}}}},
 		MinutesSigned{})
 }

@@ -579,7 +579,7 @@ func TestUndo_TakesBackItemThatPageResumedForVote(t *testing.T) {
 	r := newHarness(t)
 	r.now = plannedStart
 	r.do(Created{Setup{Info: defaultSetup().Info}}, AgendaLeftOpen{Item: "i1", AsTyped: true}, ItemBegun{"i1"},
-		ItemInserted{NewItem: NewItem{ID: "i2", Name: "Quỹ", Type: Other}})
+		ItemInserted{ID: "i2", Name: "Quỹ", Type: Other})
 	before := r.snapshot()
 	r.doBackdated(ItemBegun{"i2"}, r.now) // the clock does not advance
 	r.do(statedMotion("m1", "Lập quỹ", WordCarried))

@@ -89,9 +89,7 @@ func newSearchableMeeting(t testingT) *Meeting {
 			},
 		},
 		ActionGiven{
-			NewAction: NewAction{
-				ID: "v9", By: "Lãnh đạo Bộ", Text: "Đổi mới hình thức", Owner: "Thanh tra Bộ chủ trì",
-			},
+			ID: "v9", By: "Lãnh đạo Bộ", Text: "Đổi mới hình thức", Owner: "Thanh tra Bộ chủ trì",
 		},
 		ActionDone{"v9", true},
 		RegistrationRuled{"q3", true, "Chưa đủ năm"},

@@ -178,8 +178,8 @@ func (m *Meeting) markedFooting(d Default, of ID) Footing {
 // isEnteredSinceMark reports whether a value for the default d of a member or vote was entered after
 // its last mark.
 func (m *Meeting) isEnteredSinceMark(d Default, of ID) bool {
-	for i := len(m.history.done) - 1; i >= 0; i-- {
-		body := m.history.done[i].Body
+	for _, s := range slices.Backward(m.history.done) {
+		body := s.Body
 		if marks, ok := body.(DefaultsMarked); ok && marks.Of == of && marks.marks(d) {
 			return false
 		}

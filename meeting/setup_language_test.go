@@ -39,8 +39,7 @@ func TestLocaleCheck_RejectsInvalidLocale(t *testing.T) {
 	for _, l := range []Locale{
 		{Language: "fr"}, {Offset: 60}, {Britain, 15 * 60}, {Britain, -15 * 60}, {Vietnam, vietnamOffset},
 	} {
-		var refusal *Refusal
-		if !errors.As(l.check(), &refusal) {
+		if _, ok := errors.AsType[*Refusal](l.check()); !ok {
 			t.Errorf("%+v is accepted", l)
 		}
 	}

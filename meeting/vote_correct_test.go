@@ -204,7 +204,7 @@ func TestCountReopened_CorrectsAmendmentUntilMotionIsCounted(t *testing.T) {
 
 func TestCountReopened_RefusesStatedResult(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	r.do(ResultStated{ID: "r1", Question: "Mua máy", Statement: Statement{Word: WordCarried}})
+	r.do(ResultStated{ID: "r1", Question: "Mua máy", Word: WordCarried})
 	r.wantRefusal(reopen("r1"), errNothingCounted)
 }
 

@@ -10,7 +10,7 @@ func init() {
 	goldenRecords["every-motion-ending"] = func(r *harness) {
 		r.beginWithOffices()
 		r.do(motionOn("r1", "Mua máy"), newAmendment("r1", ""),
-			ResultStated{Round: "a9", Statement: Statement{Word: WordCarried, Words: "vỗ tay tán thành"}},
+			ResultStated{Round: "a9", Word: WordCarried, Words: "vỗ tay tán thành"},
 			MotionReworded{"r1", "Mua 02 máy"}, TotalsEntered{"r1", handTotals(2, 2)})
 		r.do(CastingVoteAllowed{"r1"}, CastingVoteGiven{"r1", true})
 		r.declare("r1")
@@ -67,7 +67,7 @@ func motionOn(id ID, words string) RoundOpened {
 }
 
 func outcomeOf(id ID, words string, word ResultWord) ResultStated {
-	return ResultStated{ID: id, Question: words, Statement: Statement{Word: word}}
+	return ResultStated{ID: id, Question: words, Word: word}
 }
 
 func TestMotionEnded_PostponesOnlyWithWords(t *testing.T) {
@@ -177,7 +177,7 @@ func TestReversalMoved_RestoresActionWithDecision(t *testing.T) {
 }
 
 func TestReversalMoved_KeepsActionIfCarriedAgain(t *testing.T) {
-	ends := func(id ID, word ResultWord) Body { return ResultStated{Round: id, Statement: Statement{Word: word}} }
+	ends := func(id ID, word ResultWord) Body { return ResultStated{Round: id, Word: word} }
 	carried, repeated := ends("r2", WordCarried), outcomeOf("r3", "Mua máy", WordCarried)
 	for name, c := range map[string]struct {
 		then   []Body

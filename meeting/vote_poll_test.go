@@ -60,7 +60,7 @@ func recordPolls(r *harness) {
 		RemainingVotesAssigned{"r1", "r1", tally.Agree})
 	r.declare("r1")
 	r.do(openWeighted("r2", ShowOfHands, tally.Present), PollTotalled{"r2", "r2", Split{Against: 70}, tally.Agree},
-		ConflictedVotesCounted{"r2", InterestedVotes{Held: 100, Split: Split{For: 100}}})
+		ConflictedVotesCounted{"r2", InterestedVotes{Held: 100, For: 100}})
 	r.declare("r2")
 	r.do(Closed{})
 }
@@ -80,9 +80,9 @@ func init() {
 		func(*harness) Body { return PollDemanded{Round: "r1"} },
 		inPoll(cardVoted(1, Split{For: 1})),
 		inPoll(RemainingVotesAssigned{"r1", "r1", tally.Agree}),
-		inPoll(PollTotalled{Round: "r1", Candidate: "r1", Split: Split{For: 3}}),
+		inPoll(PollTotalled{Round: "r1", Candidate: "r1", For: 3}),
 		inPoll(PollCardsUpdated{"r1"}),
-		inPoll(ConflictedVotesCounted{"r1", InterestedVotes{Held: 1, Split: Split{For: 1}}}),
+		inPoll(ConflictedVotesCounted{"r1", InterestedVotes{Held: 1, For: 1}}),
 	)
 	const (
 		voting = " opened issued entered unbalanced recounting differing called asked"
@@ -151,7 +151,7 @@ func TestRestCalculated_LeavesOutCardsEnteredLater(t *testing.T) {
 func TestPollTotalled_ReplacesCards(t *testing.T) {
 	r := newHarnessWithShares(t)
 	r.do(openWeighted("r1", ShowOfHands, tally.Present), cardVoted(1, Split{For: 100}))
-	r.wantRefusal(PollTotalled{Round: "r1", Candidate: "r1", Split: Split{For: 196}}, ErrMoreThanAtMeeting)
+	r.wantRefusal(PollTotalled{Round: "r1", Candidate: "r1", For: 196}, ErrMoreThanAtMeeting)
 	r.do(PollTotalled{"r1", "r1", Split{For: 85, Abstain: 10}, tally.Disagree})
 	r.wantFigures("85 100 10 of 195, false")
 	r.wantRefusal(cardVoted(2, Split{For: 60}), ErrPollTotalled)
@@ -161,7 +161,7 @@ func TestPoll_RollCallNeedsEveryCard(t *testing.T) {
 	r := newHarnessWithShares(t)
 	r.do(partFor("h1", "u5", "2", "Bà Mẫu"), openWeighted("r1", RollCallVote, tally.Present))
 	r.wantRefusal(RemainingVotesAssigned{"r1", "r1", tally.Agree}, ErrCalledByName)
-	r.wantRefusal(PollTotalled{Round: "r1", Candidate: "r1", Split: Split{For: 1}}, ErrCalledByName)
+	r.wantRefusal(PollTotalled{Round: "r1", Candidate: "r1", For: 1}, ErrCalledByName)
 	r.do(cardVoted(1, Split{For: 97}), cardVoted(6, Split{For: 2}))
 	r.wantFigures("99 0 0 of 197, true")
 }
@@ -237,12 +237,12 @@ func TestInterestedCounted_GivesBothCounts(t *testing.T) {
 		}
 		r.do(openWeighted("r1", ShowOfHands, tally.Present), cardVoted(2, Split{Against: 60}),
 			RemainingVotesAssigned{"r1", "r1", tally.Agree})
-		r.wantRefusal(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, Split: Split{For: 101}}}, ErrMoreThanHeld)
+		r.wantRefusal(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, For: 101}}, ErrMoreThanHeld)
 		if !declared {
-			r.wantRefusal(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, Split: Split{Against: 100}}},
+			r.wantRefusal(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, Against: 100}},
 				ErrInterestedNotInCount)
 		}
-		r.do(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, Split: Split{For: 100}}})
+		r.do(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, For: 100}})
 		all, _ := r.m.Round("r1").ResultIfConflictedVotesCounted(r.wantFigures("35 60 0 of 95, false"))
 		if got := formatFigures(all); got != "135 60 0 of 195, true" {
 			t.Errorf("declared %t: with the interested votes, the count is %q", declared, got)
@@ -265,10 +265,10 @@ func TestInterestedCounted_ConcernsOneQuestionOnCard(t *testing.T) {
 	for i, marks := range []string{"11", "00", "11", ".."} {
 		card := r.m.Round("r1").Cards[i]
 		r.do(PaperSealed{
-			Round: "r1", Marks: parseMarks(t, marks), PaperVotes: PaperVotes{Card: card.Number, Votes: card.Votes},
+			Round: "r1", Marks: parseMarks(t, marks), Card: card.Number, Votes: card.Votes,
 		})
 	}
-	r.do(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, Split: Split{For: 100}}})
+	r.do(ConflictedVotesCounted{"r1", InterestedVotes{Held: 100, For: 100}})
 	r.wantFigures("25 60 10 of 95, false")
 	pile, err := r.m.Pile(r.m.Round("r1")).Count()
 	if err != nil || pile.Names[0].Agree != 125 {
@@ -345,10 +345,10 @@ func TestQuorumOfVotesCast_CountsMembersOnBallotPapers(t *testing.T) {
 	for _, secondCard := range []CardNumber{2, 0} {
 		r := newHarnessNeedingThreeVoters(t)
 		r.do(openWeighted("r1", SecretPapers, tally.Cast), PapersIssued{Round: "r1", Issued: 4, Votes: 195},
-			PaperSealed{Round: "r1", Marks: parseMarks(t, "1"), PaperVotes: PaperVotes{Card: 1, Votes: 100}},
-			PaperSealed{Round: "r1", Marks: parseMarks(t, "1"), PaperVotes: PaperVotes{Card: secondCard, Votes: 60}})
+			PaperSealed{Round: "r1", Marks: parseMarks(t, "1"), Card: 1, Votes: 100},
+			PaperSealed{Round: "r1", Marks: parseMarks(t, "1"), Card: secondCard, Votes: 60})
 		r.wantTooFewMembersVoted()
-		r.do(PaperSealed{Round: "r1", Marks: parseMarks(t, "0"), PaperVotes: PaperVotes{Card: 4, Votes: 10}})
+		r.do(PaperSealed{Round: "r1", Marks: parseMarks(t, "0"), Card: 4, Votes: 10})
 		r.declare("r1")
 	}
 }
@@ -405,7 +405,7 @@ func TestPoll_JointVoteFollowsInstructions(t *testing.T) {
 func TestInterestedCounted_RefusesMoreThanVotersHave(t *testing.T) {
 	r := newHarnessWithShares(t)
 	r.do(openWeighted("r1", ShowOfHands, tally.Valid), RemainingVotesAssigned{"r1", "r1", tally.Agree})
-	r.wantRefusal(ConflictedVotesCounted{"r1", InterestedVotes{Held: 1000, Split: Split{For: 100}}},
+	r.wantRefusal(ConflictedVotesCounted{"r1", InterestedVotes{Held: 1000, For: 100}},
 		ErrMoreThanAtMeeting)
 }
 
@@ -444,7 +444,7 @@ func (p *randomPoll) side() tally.Mark   { return tally.Mark(p.upTo(int64(tally.
 // newRandomPoll creates a meeting whose members have up to maxShares each.
 func newRandomPoll(t *rapid.T, maxShares int64) *randomPoll {
 	p := &randomPoll{t: t, r: newHarness(t), present: map[string]bool{"Bà Mẫu": true, "Ông Mẫu": true}}
-	setup, weights := defaultSetup(), VotesWeighted{Weighting: Weighting{Measure: Shares}}
+	setup, weights := defaultSetup(), VotesWeighted{Measure: Shares}
 	setup.Units, setup.Info.Quorum = nil, tally.Fraction{Num: 1, Den: 100}
 	for i := range 2 + p.upTo(10) {
 		id, shares := ID(fmt.Sprint("u", i+1)), 1+p.upTo(maxShares-1)

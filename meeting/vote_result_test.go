@@ -193,7 +193,7 @@ func TestNextRound_UnfilledSeatsNeedNoRunOffRule(t *testing.T) {
 func TestWaysFor_OmitsIrrelevantWays(t *testing.T) {
 	conference := &Meeting{Info: defaultSetup().Info}
 	club := &Meeting{Info: EnglishTemplates()[0].Setup(2026, plannedStart, sequentialIDs()).Info}
-	branch := &Meeting{Info: club.Info, Items: []*Item{{NewItem: NewItem{Type: Scores}}}}
+	branch := &Meeting{Info: club.Info, Items: []*Item{{Type: Scores}}}
 	branch.Info.Superior = "The Association"
 	congress := func(called string) *Meeting {
 		m := &Meeting{Info: conference.Info}
@@ -233,7 +233,7 @@ func (r *harness) electNomineeForTwoOffices() {
 	r.do(Nominated{"deputy", NewNominee{ID: "n8", Unit: "u5"}}, Nominated{"deputy", NewNominee{ID: "n7", Unit: "u1"}},
 		Nominated{"deputy", NewNominee{ID: "n6", Unit: "u2"}}, NominationsClosed{"deputy"})
 	r.do(ResultStated{
-		ID: "r8", Election: "head", Winners: []ID{"n9"}, Statement: Statement{Word: WordAgreed, Assent: Unanimous},
+		ID: "r8", Election: "head", Winners: []ID{"n9"}, Word: WordAgreed, Assent: Unanimous,
 	})
 }
 
@@ -241,11 +241,11 @@ func recordStatedResults(r *harness) {
 	r.do(Created{defaultSetup()}, VerbChosen{"flag", "đề nghị công nhận"}, ItemBegun{"i1"},
 		UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.do(ResultStated{
-		ID: "r1", Question: "Báo cáo quý I", Motion: Motion{Mover: "Thanh tra Bộ"}, Seconded: true,
-		Statement: Statement{Word: WordReceived, Assent: NobodyAgainst},
+		ID: "r1", Question: "Báo cáo quý I", Mover: "Thanh tra Bộ", Seconded: true,
+		Word: WordReceived, Assent: NobodyAgainst,
 	})
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())},
-		SecondingNoted{Round: "r2", Seconded: true}, ResultStated{Round: "r2", Statement: Statement{Word: WordLost}})
+		SecondingNoted{Round: "r2", Seconded: true}, ResultStated{Round: "r2", Word: WordLost})
 	r.electNomineeForTwoOffices()
 	r.do(r.m.EventToWithdrawWinnersOf(r.m.Election("head")),
 		SecondingNoted{Election: "deputy", Nominee: "n6", Seconded: true})
@@ -253,7 +253,7 @@ func recordStatedResults(r *harness) {
 }
 
 func (d generator) statedResult() Body {
-	b := ResultStated{Statement: Statement{Word: OutcomesWithoutVoteCounts()[d.upTo(6)]}}
+	b := ResultStated{Word: OutcomesWithoutVoteCounts()[d.upTo(6)]}
 	switch t := d.r.m.Election(d.election()); {
 	case d.upTo(3) == 0:
 		b.Round = d.likelyOpenRound()
@@ -278,11 +278,11 @@ func TestResultStated_RefusesImpossibleResults(t *testing.T) {
 	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n6", "n7"}}, ErrTooManyWinners)
 	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n9"}}, ErrUnknown)
 	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy"}, ErrEmpty)
-	r.wantRefusal(ResultStated{ID: "r1", Question: "Mua", Statement: Statement{Word: WordLost, Assent: NobodyAgainst}},
+	r.wantRefusal(ResultStated{ID: "r1", Question: "Mua", Word: WordLost, Assent: NobodyAgainst},
 		ErrLostWithAssent)
 	r.wantRefusal(WinnersDropped{[]ListedNominee{{"deputy", "n7"}}}, ErrUnknown)
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())}, TotalsEntered{"r2", handTotals(4, 0)})
-	r.wantRefusal(ResultStated{Round: "r2", Statement: Statement{Word: WordLost}}, ErrVotedOn)
+	r.wantRefusal(ResultStated{Round: "r2", Word: WordLost}, ErrVotedOn)
 
 	r.do(r.m.EventToWithdrawOfficeHoldersFrom(r.m.Election("deputy")))
 	r.wantRefusal(ResultStated{ID: "r1", Election: "deputy", Winners: []ID{"n8"}}, ErrUnknown)
@@ -323,14 +323,14 @@ func TestResultStated_RejectsMotionOnCombinedPaper(t *testing.T) {
 	second.Question = "Mua máy in"
 	first.With = []RoundOpened{second}
 	r.do(first)
-	r.wantRefusal(ResultStated{Round: "r2", Statement: Statement{Word: WordCarried}}, ErrOnPrintedPaper)
+	r.wantRefusal(ResultStated{Round: "r2", Word: WordCarried}, ErrOnPrintedPaper)
 }
 
 func init() {
 	goldenRecords["every-percent"] = func(r *harness) {
 		r.beginWithFourPresent()
 		r.do(ResultStated{
-			ID: "r1", Question: "Mua bàn", Statement: Statement{Word: WordCarried, Assent: Unanimous, InPercent: true},
+			ID: "r1", Question: "Mua bàn", Word: WordCarried, Assent: Unanimous, InPercent: true,
 		})
 	}
 	goldenRecords["every-counted-percent"] = func(r *harness) {

@@ -13,7 +13,7 @@ import (
 func exclusionLot(round ID, drawn string, among ...string) LotDrawn {
 	draw := ballot.Draw{Purpose: string(ranked.Exclusion), Among: among}
 	return LotDrawn{
-		Round: round, Lot: ballot.Lot{Draw: draw, Drawn: drawn}, By: "Lê Văn Mẫu", Witnesses: "Tổ kiểm phiếu",
+		Round: round, Draw: draw, Drawn: drawn, By: "Lê Văn Mẫu", Witnesses: "Tổ kiểm phiếu",
 	}
 }
 

@@ -28,7 +28,7 @@ func ReadRule(path string, rd io.Reader) (title string, r tally.Rule, h tally.He
 	if err != nil {
 		return "", tally.Rule{}, tally.Heads{}, err
 	}
-	f := ruleFile{vote: vote{rule: tally.Default("")}}
+	f := ruleFile{rule: tally.Default("")}
 	if p := f.read(data); p.hasErrorMessage() {
 		return "", tally.Rule{}, tally.Heads{}, ruleError(path, p.field, p.text)
 	}

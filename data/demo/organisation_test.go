@@ -61,7 +61,7 @@ func TestDocuments_UseOrganisationTerm(t *testing.T) {
 			t.Errorf("there is no %s", k.Name)
 		}
 		for _, d := range append(documents, k.Build(next)...) {
-			for _, line := range strings.Split(export.Text(d), "\n") {
+			for line := range strings.SplitSeq(export.Text(d), "\n") {
 				if cum.MatchString(line) {
 					t.Errorf("%s: %s", k.Name, line)
 				}

@@ -116,7 +116,7 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 func payloadToAddMinutesText(item meeting.ID, lines ...string) meeting.MinutesEdited {
 	key := meeting.TypedTextKey(item)
 	return meeting.MinutesEdited{
-		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+		Entries: []meeting.EntryEdit{{Key: key, Lines: lines}},
 		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
 	}
 }
@@ -135,6 +135,6 @@ func payloadToMoveNote(fromItem, toItem meeting.ID) meeting.MinutesEdited {
 // described by text, to owner. The due date has the form YYYY-MM-DD.
 func assignActionEvent(text, owner, due string) meeting.ActionGiven {
 	return meeting.ActionGiven{
-		NewAction: meeting.NewAction{ID: "report-action", Text: text, Owner: owner, Due: due},
+		ID: "report-action", Text: text, Owner: owner, Due: due,
 	}
 }

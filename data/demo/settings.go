@@ -13,7 +13,7 @@ import (
 func (r Record) settingsEvents(m *meeting.Meeting) []meeting.Body {
 	if r == Club {
 		// Without the list of attachments, the club's minutes fit on one page.
-		omit := meeting.EntryEdit{Key: entrykey.Attachments, EntryWording: meeting.EntryWording{Omit: true}}
+		omit := meeting.EntryEdit{Key: entrykey.Attachments, Omit: true}
 		return []meeting.Body{meeting.MinutesEdited{Entries: []meeting.EntryEdit{omit}}}
 	}
 	return conferenceSettings[m.Info.Locale.Lang()].eventPayloads(m)

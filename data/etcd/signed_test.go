@@ -32,7 +32,7 @@ func TestImport_KeepsSignedTextLargerThanRequest(t *testing.T) {
 	for _, it := range secretary.m.Items[:3] {
 		key := meeting.TypedTextKey("long-" + it.ID)
 		record(meeting.MinutesEdited{
-			Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+			Entries: []meeting.EntryEdit{{Key: key, Lines: lines}},
 			Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(it.ID), Keys: []meeting.EntryKey{key}}},
 		})
 	}

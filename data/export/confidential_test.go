@@ -46,10 +46,10 @@ func newComplaintIn(t *testing.T, l lang.Lang, heading string) *complaint {
 
 	c := &complaint{t: t, m: m, dir: t.TempDir()}
 	c.record(
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "complaint", Name: heading, Type: meeting.Other}},
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "kites", Name: "Kites", Type: meeting.Other}},
+		meeting.ItemInserted{ID: "complaint", Name: heading, Type: meeting.Other},
+		meeting.ItemInserted{ID: "kites", Name: "Kites", Type: meeting.Other},
 		meeting.ItemBegun{Item: "complaint"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "Ada", Text: "Ask about the float"}},
+		meeting.ActionGiven{ID: "a1", By: "Ada", Text: "Ask about the float"},
 		meeting.ItemBegun{Item: "kites"},
 	)
 	c.typeUnder("complaint", "t1", accusation)

@@ -183,8 +183,8 @@ func TestDataOf_KeepsFactsApartFromWording(t *testing.T) {
 		meeting.DecisionMade{ID: "d1", Text: "Buy a lamp"},
 		meeting.MinutesEdited{
 			Entries: []meeting.EntryEdit{
-				{Key: "text/t1", EntryWording: meeting.EntryWording{Lines: []string{"**Bank**", "- £5"}}},
-				{Key: "decision/d1", EntryWording: meeting.EntryWording{Lines: []string{"Agreed"}, Omit: true}},
+				{Key: "text/t1", Lines: []string{"**Bank**", "- £5"}},
+				{Key: "decision/d1", Lines: []string{"Agreed"}, Omit: true},
 			},
 			Orders: []meeting.SectionOrder{{Section: "item/i2", Keys: []meeting.EntryKey{"text/t1"}}},
 		},

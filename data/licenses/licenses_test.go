@@ -28,7 +28,7 @@ func TestWrite_CoversEveryDependency(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, module := range strings.Fields(string(out)) {
+		for module := range strings.FieldsSeq(string(out)) {
 			if !strings.Contains(output.String(), "== "+module+"\n") {
 				t.Errorf("%s: no notice in data/licenses for %s", system, module)
 			}

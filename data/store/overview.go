@@ -58,7 +58,7 @@ func (s *Store) Overviews() ([]Overview, error) {
 			return err
 		})
 		if err != nil {
-			overviews[i] = Overview{Summary: meeting.Summary{ID: id, Title: id, State: meeting.Unreadable}}
+			overviews[i] = Overview{ID: id, Title: id, State: meeting.Unreadable}
 		}
 	}
 	if total >= minCachedBytes || len(cache.loaded) > 0 {

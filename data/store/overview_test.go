@@ -144,7 +144,7 @@ func TestOverviews_IgnoresEntriesOfAnotherBuild(t *testing.T) {
 	cache := s.loadCache()
 	err := s.view(func(tx *bbolt.Tx) error {
 		key, _, err := recordKey(tx, "planned")
-		cache.put("planned", key, Overview{Summary: meeting.Summary{ID: "planned", State: meeting.Running}})
+		cache.put("planned", key, Overview{ID: "planned", State: meeting.Running})
 		return err
 	})
 	buildID = thisBuild

@@ -21,7 +21,7 @@ import (
 func newScoredMeeting(t *testing.T) *meeting.Meeting {
 	points := func(p meeting.Points) *meeting.Points { return &p }
 	bodies := []meeting.Body{
-		meeting.Created{Setup: meeting.Setup{
+		meeting.Created{
 			Info: meeting.Info{
 				Title:        "Hội nghị tổng kết",
 				Organisation: "Cụm thi đua số 1",
@@ -32,9 +32,9 @@ func newScoredMeeting(t *testing.T) *meeting.Meeting {
 				Deputy:       "Phó Trưởng Cụm",
 			},
 			Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Type: meeting.RollCall, Minutes: 10}},
-		}},
-		meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "a", Name: "Văn phòng Bộ"}},
-		meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "b", Name: "Thanh tra Bộ"}},
+		},
+		meeting.UnitAdded{ID: "a", Name: "Văn phòng Bộ"},
+		meeting.UnitAdded{ID: "b", Name: "Thanh tra Bộ"},
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{
 			{ID: "c1", Name: "Nhiệm vụ chính trị", Max: 4000},
 			{ID: "c2", Name: "Thẩm định, góp ý văn bản"},

@@ -39,7 +39,7 @@ func TestFiles_MatchDefaults(t *testing.T) {
 			checkWordsExplained(t, files[1], words)
 		}
 		for _, file := range files {
-			for _, line := range strings.Split(string(file.Content), "\n") {
+			for line := range strings.SplitSeq(string(file.Content), "\n") {
 				if strings.HasPrefix(line, "#") && len([]rune(line)) > 120 {
 					t.Errorf("%s: too wide to read: %s", file.Name, line)
 				}
@@ -55,7 +55,7 @@ var vietnameseLetter = regexp.MustCompile(`[À-ỹ]`)
 
 func checkWordsExplained(t *testing.T, f File, words string) {
 	t.Helper()
-	for _, word := range strings.Split(words, ", ") {
+	for word := range strings.SplitSeq(words, ", ") {
 		if !regexp.MustCompile(`(?m)^#(.*;)? +` + word + ` +\S`).Match(f.Content) {
 			t.Errorf("%s does not explain %s", f.Name, word)
 		}

@@ -243,8 +243,8 @@ func RomanValue(numeral string) int {
 func (l openList) markerForNextItem() Marker {
 	label := l.last.numberOrLetter()
 	prefix, digits := "", label
-	if dot := strings.LastIndex(label, "."); dot >= 0 {
-		prefix, digits = label[:dot+1], label[dot+1:]
+	if parent, last, found := strings.CutLast(label, "."); found {
+		prefix, digits = parent+".", last
 	}
 	if n, err := strconv.Atoi(digits); err == nil && n < 99 {
 		return l.last.withNumberOrLetter(prefix + strconv.Itoa(n+1))

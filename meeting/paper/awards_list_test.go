@@ -64,7 +64,7 @@ func TestAwardList_SeveralAwards(t *testing.T) {
 	yes := true
 	for i, election := range []meeting.ID{"work", "paper", "head"} {
 		id := "x-" + election
-		h.At(9, i, meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: id, Unit: "d"}},
+		h.At(9, i, meeting.Nominated{Election: election, ID: id, Unit: "d"},
 			meeting.NominationsClosed{Election: election},
 			meeting.RoundOpened{ID: election + "-r", Election: election})
 		if election == "paper" {

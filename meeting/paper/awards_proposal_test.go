@@ -28,9 +28,9 @@ func councilWithTwoAwards(t *testing.T, other string) *papertest.Meeting {
 	})
 	return h.At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.Nominated{Election: "flag", ID: "n", Unit: "p2"},
 		meeting.NominationsClosed{Election: "flag"},
-		meeting.Nominated{Election: "other", NewNominee: meeting.NewNominee{ID: "o", Name: "Phòng Hợp tác"}},
+		meeting.Nominated{Election: "other", ID: "o", Name: "Phòng Hợp tác"},
 		meeting.NominationsClosed{Election: "other"}).
 		EnterBallots(9, "r", "1", "1").Declare(9, 30, "r", "").
 		At(9, 40, meeting.RoundOpened{ID: "r2", Election: "other"},
@@ -73,9 +73,9 @@ func TestProposal_IsReadyToSend(t *testing.T) {
 	h := conferenceProposing(t, "Cờ thi đua của Bộ")
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Proposal(h.M)),
 		"Khen thưởng Bộ xem xét, trình cấp có thẩm quyền:")
-	h.At(9, 40, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{
+	h.At(9, 40, meeting.HouseStyleSet{
 		LegalBasis: []string{"Căn cứ Luật Mẫu số 01;", "Quy chế của Cụm"}, Decider: "Bộ trưởng",
-	}})
+	})
 	d := papertest.OnlyDocument(t, paper.Proposal(h.M))
 	papertest.WantInOrder(t, d, "\nCăn cứ Luật Mẫu số 01;\nCăn cứ Quy chế của Cụm.\n",
 		"kính đề nghị Hội đồng Thi đua - Khen thưởng Bộ xem xét, trình Bộ trưởng:",
@@ -123,9 +123,9 @@ func TestProposal_EnglishGolden(t *testing.T) {
 		}
 	}).CallRoll().NominateFour().At(8, 20, meeting.ItemBegun{Item: "vote"}).
 		EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "").
-		At(9, 40, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{
+		At(9, 40, meeting.HouseStyleSet{
 			LegalBasis: []string{"the Awards Act", "the Group's rules"}, Decider: "the Minister",
-		}})
+		})
 	papertest.CheckGolden(t, "english/proposal-to-submit", papertest.OnlyDocument(t, paper.Proposal(h.M)))
 }
 

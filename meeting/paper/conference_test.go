@@ -85,7 +85,7 @@ func TestMinutes_TellNominationsInOrder(t *testing.T) {
 func closedAfterRecount(t *testing.T) *papertest.Meeting {
 	t.Helper()
 	count := func(present int) meeting.Body {
-		return meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 45, Present: present}}
+		return meeting.AttendanceCounted{Members: 45, Present: present}
 	}
 	h := papertest.NewMeeting(t).Concise().At(7, 50, count(40)).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	return h.Assign("first", "Hỏi giá", "Sở A").VoteByHands(8, 20, "m", "Mua ấm", 40, 0).At(8, 30, count(31)).
@@ -202,7 +202,7 @@ func TestMinutes_ReferOnlyRemainingCandidatesToCouncil(t *testing.T) {
 
 func TestMinutes_RestateQuorumWithNewNumberOfMembers(t *testing.T) {
 	count := func(members, present int) meeting.Body {
-		return meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: members, Present: present}}
+		return meeting.AttendanceCounted{Members: members, Present: present}
 	}
 	h := papertest.NewMeeting(t).At(7, 50, count(45, 40)).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	h.At(8, 20, count(45, 10)).At(8, 30, count(46, 10)).

@@ -14,7 +14,7 @@ func TestDraftMark_CanBeAssigned(t *testing.T) {
 	defer func(mark lang.Text) { paper.DraftMark = mark }(paper.DraftMark)
 	paper.DraftMark = lang.Text{"BẢN NHÁP", "PROOF"}
 	sheet := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.Nominated{
-		Election: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"},
+		Election: "flag", ID: "n-a", Unit: "a",
 	}).FirstBallotDocument().Body[0].(document.Sheet)
 	if got := papertest.PlainText(sheet.Paper[0]); got != "BẢN NHÁP" {
 		t.Errorf("the ballot paper starts with %q", got)

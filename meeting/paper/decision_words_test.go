@@ -51,7 +51,7 @@ func move(id meeting.ID, words string) meeting.RoundOpened {
 }
 
 func decide(id meeting.ID, word meeting.ResultWord, words string) meeting.ResultStated {
-	return meeting.ResultStated{Round: id, Statement: meeting.Statement{Word: word, Words: words}}
+	return meeting.ResultStated{Round: id, Word: word, Words: words}
 }
 
 func TestDecisionText_HasHerWordsInEveryDocument(t *testing.T) {

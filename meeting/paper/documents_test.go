@@ -38,7 +38,7 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 	}
 	h.At(6, 0, meeting.Created{Setup: s}, meeting.FollowUpsCarried{
 		FollowUps: []meeting.CarriedFollowUp{
-			{NewAction: meeting.NewAction{ID: id(), Text: "Abc"}, Origin: "Xyz"},
+			{ID: id(), Text: "Abc", Origin: "Xyz"},
 		},
 	}).
 		At(7, 0, meeting.UnitsMarked{Units: members[:4], Status: meeting.Present},
@@ -58,10 +58,10 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 			for _, election := range s.Elections {
 				h.At(hour, 1,
 					meeting.Nominated{
-						Election: election.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[0]},
+						Election: election.ID, ID: id(), Unit: members[0],
 					},
 					meeting.Nominated{
-						Election: election.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[1]},
+						Election: election.ID, ID: id(), Unit: members[1],
 					},
 					meeting.NominationsClosed{Election: election.ID})
 			}
@@ -90,12 +90,12 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 		default:
 			decision, speech, motion, amendment, postponed := id(), id(), id(), id(), id()
 			h.At(hour, 6,
-				meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: speech, Unit: members[1], Speaker: "Ben"}},
+				meeting.SpeechQueued{ID: speech, Unit: members[1], Speaker: "Ben"},
 				meeting.SpeechBegun{Speech: speech}).
 				At(hour, 9, meeting.SpeechEnded{Speech: speech}).VoteByHands(hour, 10, id(), "Abc", 3, 1).
 				At(hour, 11, meeting.DecisionMade{ID: decision, Text: "Abc"},
 					meeting.TaskGiven{ID: id(), Decision: decision, Owner: "Cara"},
-					meeting.ActionGiven{NewAction: meeting.NewAction{ID: id(), Text: "Abc", Owner: "Dan"}}).
+					meeting.ActionGiven{ID: id(), Text: "Abc", Owner: "Dan"}).
 				MoveMotion(hour, 12, motion, "Abc", meeting.Motion{Mover: "Ben"}).
 				MoveMotion(hour, 13, amendment, "Xyz", meeting.Motion{Amends: motion, Reads: "Abc xyz"}).
 				CountHands(hour, 14, amendment, 3, 1, 0).
@@ -245,7 +245,7 @@ func TestKinds_WithSpecialCharacters(t *testing.T) {
 	h := meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Elections[0].Name, s.Info.Place, s.Info.Organisation, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd,
 			odd
-	}).At(7, 1, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f1", Text: odd, Owner: odd, By: odd}},
+	}).At(7, 1, meeting.PledgeGiven{ID: "f1", Text: odd, Owner: odd, By: odd},
 		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Election: "flag", Name: odd}}}).
 		VoteAndClose("1100", "1100", "1100", "1100", "1100")
 	for name, build := range builders {

@@ -19,7 +19,7 @@ func minutesOfReview(t *testing.T, isTicked bool, settings ...meeting.Body) pape
 	setup := meeting.TemplateOf("board", meeting.EnglishTemplates()).For("Kite Club").Setup(2026, start, nil)
 	setup.Items = []meeting.NewItem{{ID: "review", Name: "Matters arising", Type: meeting.FollowUp}}
 	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-		{NewAction: meeting.NewAction{ID: "string", Text: "Buy string"}, Origin: "April meeting", Done: isTicked},
+		{ID: "string", Text: "Buy string", Origin: "April meeting", Done: isTicked},
 	}}
 	bodies := meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, append(settings, carried)...)
 

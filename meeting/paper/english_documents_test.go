@@ -30,8 +30,8 @@ func TestKinds_EnglishGolden(t *testing.T) {
 
 func TestMinutes_ActionOwnersKeepAsterisks(t *testing.T) {
 	m := papertest.FederationInSession(t).At(9, 0, meeting.ActionGiven{
-		NewAction: meeting.NewAction{ID: "x", Text: "Send *all* of\n- the accounts", Owner: "*a*", Due: "*c*"},
-		With:      "*b*",
+		ID: "x", Text: "Send *all* of\n- the accounts", Owner: "*a*", Due: "*c*",
+		With: "*b*",
 	}).M
 	var got string
 	for _, b := range paper.Minutes(m).Body {

@@ -98,10 +98,10 @@ func TestMinutes_EnglishReopenedNominations(t *testing.T) {
 	item := meeting.NewItem{ID: "nominations", Name: "Nominations", Type: meeting.Nomination}
 	h := papertest.NewClub(t).At(19, 30, meeting.ItemInserted{NewItem: item, Before: "elections", Planned: true},
 		meeting.ItemBegun{Item: item.ID},
-		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
+		meeting.Nominated{Election: "committee", ID: "na", Unit: "a"},
 		meeting.NominationsClosed{Election: "committee"},
 		meeting.NominationsReopened{Election: "committee"},
-		meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
+		meeting.Nominated{Election: "committee", ID: "nb", Unit: "b"},
 		meeting.NominationsClosed{Election: "committee"})
 	papertest.CheckGolden(t, "english/minutes-reopened-nominations",
 		paper.Minutes(h.At(19, 30, meeting.Closed{Draft: true}).M))

@@ -157,8 +157,8 @@ var voteScenarios = []struct {
 		h := papertest.FederationInSession(t, func(s *meeting.Setup) { s.Items[0].Type = meeting.Other })
 		for _, who := range []string{"Ms Ann Lee", "Mr Tim Day"} {
 			h.At(8, 10, meeting.Nominated{
-				Election:   "head",
-				NewNominee: meeting.NewNominee{ID: meeting.ID(strings.ToLower(who[len(who)-3:])), Name: who},
+				Election: "head",
+				ID:       meeting.ID(strings.ToLower(who[len(who)-3:])), Name: who,
 			})
 		}
 		for i, id := range []meeting.ID{"r1", "r2"} {
@@ -219,7 +219,7 @@ var voteScenarios = []struct {
 		})
 		for i, election := range []meeting.ID{"flag", "head"} {
 			h.At(9, i,
-				meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "n-" + election, Unit: "a"}},
+				meeting.Nominated{Election: election, ID: "n-" + election, Unit: "a"},
 				meeting.NominationsClosed{Election: election},
 				meeting.RoundOpened{ID: "r-" + election, Election: election},
 				meeting.ConsensusAsked{Round: "r-" + election, Agreed: i == 1}).
@@ -344,7 +344,7 @@ var voteScenarios = []struct {
 		return papertest.FederationInSession(t, func(s *meeting.Setup) {
 			s.Elections[0].Office = meeting.DeputyOffice
 		}).
-			At(9, 0, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}},
+			At(9, 0, meeting.Nominated{Election: "flag", ID: "n", Unit: "a"},
 				meeting.NominationsClosed{Election: "flag"}, meeting.UnopposedDeclared{ID: "r", Election: "flag"})
 	}},
 	{"A motion under way", func(t *testing.T) *papertest.Meeting {
@@ -481,7 +481,7 @@ func TestRunSheet_CueForEveryItemType(t *testing.T) {
 func TestCue_StepsWithinItems(t *testing.T) {
 	h := papertest.FederationInSession(t)
 	for i, who := range []string{"Ms Ann Smith", "Mr Sam Fox"} {
-		h.At(9, 0, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: meeting.ID(fmt.Sprint("s", i)), Speaker: who}})
+		h.At(9, 0, meeting.SpeechQueued{ID: meeting.ID(fmt.Sprint("s", i)), Speaker: who})
 	}
 	h.VoteByHands(9, 1, "m", "That the accounts be approved", 3, 1)
 	var cues strings.Builder
@@ -493,7 +493,7 @@ func TestCue_StepsWithinItems(t *testing.T) {
 	} {
 		cues.WriteString(string(step.Duty) + ": " + notices.Cue(h.M, step) + "\n")
 	}
-	opening := meeting.Item{NewItem: meeting.NewItem{Name: "Welcome", Type: meeting.Opening}}
+	opening := meeting.Item{Name: "Welcome", Type: meeting.Opening}
 	cues.WriteString("opening: " + notices.Cue(h.M, due.Step{Item: &opening}) + "\n")
 	papertest.CheckGoldenText(t, "english/cues", cues.String())
 }

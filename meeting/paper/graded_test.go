@@ -20,7 +20,7 @@ func TestConclusions_KeepGradedVotesNameAndSeparateItsGroups(t *testing.T) {
 			ConvertRuleToThisBallotType(lang.Vietnamese, tally.Default(tally.Valid))
 	}).CallRoll()
 	for _, id := range []meeting.ID{"a", "b"} {
-		h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-" + id, Unit: id}})
+		h.Now(meeting.Nominated{Election: "flag", ID: "n-" + id, Unit: id})
 	}
 	second := tally.MarkForGradeOrRank(2)
 	sealed := meeting.PaperSealed{Round: "r", Marks: tally.Marks{second, second}}

@@ -17,7 +17,7 @@ func TestProgramme_ListsHeadingsOfMeetingWithoutAgenda(t *testing.T) {
 	if len(paper.KindNamed("programme").Build(h.M))+len(paper.KindNamed("runsheet").Build(h.M)) > 0 {
 		t.Error("there is an agenda before any item has a name")
 	}
-	h.Now(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "roof", Name: "Hall roof", Type: meeting.Other}})
+	h.Now(meeting.ItemInserted{ID: "roof", Name: "Hall roof", Type: meeting.Other})
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("programme").Build(h.M)), "Hall roof")
 	for _, d := range slices.Concat(paper.KindNamed("programme").Build(h.M), paper.KindNamed("runsheet").Build(h.M),
 		paper.KindNamed("invitation").Build(h.M)) {

@@ -38,7 +38,7 @@ func TestHeadSignature_ChairSignsUnderOwnOffice(t *testing.T) {
 	h.At(8, 40, meeting.InfoChanged{Info: info})
 	h.At(8, 41,
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{ID: "s2", Speaker: "Hồ Thị Giang", Unit: "p6", Topic: "Công tác lưu trữ"},
+			ID: "s2", Speaker: "Hồ Thị Giang", Unit: "p6", Topic: "Công tác lưu trữ",
 		},
 		meeting.SpeechBegun{Speech: "s2"})
 	h.At(8, 44, meeting.SpeechEnded{Speech: "s2"})
@@ -106,7 +106,7 @@ func TestMinutes_CommitteeMemberIsNotNextYearsDeputy(t *testing.T) {
 		round := "r-" + election
 		h.At(8, 5,
 			meeting.Nominated{
-				Election: election, NewNominee: meeting.NewNominee{ID: "n-" + election, Unit: h.M.Units[i].ID},
+				Election: election, ID: "n-" + election, Unit: h.M.Units[i].ID,
 			},
 			meeting.NominationsClosed{Election: election},
 			meeting.RoundOpened{ID: round, Election: election}, meeting.ConsensusAsked{Round: round, Agreed: true}).
@@ -132,7 +132,7 @@ func TestKinds_MeetingsOfPeopleAvoidConferenceTerms(t *testing.T) {
 			for _, k := range paper.Kinds() {
 				for _, d := range k.Build(m) {
 					documents++
-					for _, line := range strings.Split(strings.ReplaceAll(papertest.DumpDocument(d), typed, ""), "\n") {
+					for line := range strings.SplitSeq(strings.ReplaceAll(papertest.DumpDocument(d), typed, ""), "\n") {
 						if conferenceTermPattern.MatchString(line) {
 							t.Errorf("%s: %s", k.Name, line)
 						}
@@ -161,7 +161,7 @@ func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
 	h.At(8, 32, meeting.ItemNoted{Item: "concluding", Note: "Giám đốc ghi nhận cố gắng của các phòng"})
 	h.At(8, 40,
 		meeting.ItemInserted{
-			NewItem: meeting.NewItem{ID: "closing", Name: "Thông qua kết luận, kết thúc", Type: meeting.Closing},
+			ID: "closing", Name: "Thông qua kết luận, kết thúc", Type: meeting.Closing,
 		},
 		meeting.ItemBegun{Item: "closing"})
 	h.At(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},
@@ -182,7 +182,7 @@ func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
 func TestMinutes_CorrectedNameAppearsEverywhere(t *testing.T) {
 	h := papertest.NewStaffMeeting(t)
 	h.At(8, 40, meeting.OfficerAdded{
-		Officer: meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"}},
+		ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"},
 	})
 	for i, corrected := range []string{"Trần Văn Ân", "Nguyễn Thị Hằng", "", "", "", "Hồ Thị Giàng"} {
 		if corrected != "" {

@@ -122,9 +122,9 @@ func TestBallots_FollowCurrentRound(t *testing.T) {
 	if d := h.FirstBallotDocument(); !d.Blank || d.File != "phieu-binh-xet-de-trong-co-thi-dua" {
 		t.Fatalf("papers without a name: %s, blank %v", d.File, d.Blank)
 	}
-	h.At(8, 10, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+	h.At(8, 10, meeting.Nominated{Election: "flag", ID: "n-e", Unit: "e"},
 		meeting.NomineeRuled{Election: "flag", Nominee: "n-e", Standing: meeting.Withdrawn},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
+		meeting.Nominated{Election: "flag", ID: "n-a2", Unit: "a"})
 	if d := h.FirstBallotDocument(); !d.Draft || !slices.Equal(namesOnBallot(d), []string{"Sở A"}) {
 		t.Errorf("before the list is closed: draft %v, %q", d.Draft, namesOnBallot(d))
 	}
@@ -202,7 +202,7 @@ func TestBallots_OnlyForSecretVotes(t *testing.T) {
 				},
 			})
 	}).CallRoll().NominateFour().
-		At(8, 12, meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "x", Name: "Lê Văn M"}})
+		At(8, 12, meeting.Nominated{Election: "head", ID: "x", Name: "Lê Văn M"})
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
 		paper.Ballots, paper.KindNamed("tally").Build, paper.KindNamed("blank-count").Build,
 	} {
@@ -222,7 +222,7 @@ func TestBallots_OnlyForSecretVotes(t *testing.T) {
 // paper has its own draft mark, so that nobody votes with it.
 func TestBallots_MarkedDraftWhileNominationsOpen(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10,
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
+		meeting.Nominated{Election: "flag", ID: "n-a2", Unit: "a"})
 	d := h.FirstBallotDocument()
 	if s, ok := d.Body[0].(document.Sheet); !d.Draft || !ok ||
 		papertest.PlainText(s.Paper[0]) != paper.DraftMark[lang.Vietnamese] {

@@ -18,7 +18,7 @@ func newShareholdersMeeting(t *testing.T, l lang.Lang, basis meeting.QuorumBasis
 			s.Info.Locale = meeting.LocaleAt(meeting.Britain, s.Info.Start)
 		}
 	})
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i, u := range h.M.Units {
 		shares.Stakes = append(shares.Stakes,
 			meeting.MemberStake{Unit: u.ID, Stake: meeting.Stake(10*(i+1)) * meeting.WholeStake})

@@ -152,7 +152,7 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 	h := meetingWithEarlierActions(t).CallRoll()
 	papertest.CheckGolden(t, "follow-ups", papertest.OnlyDocument(t, paper.KindNamed("follow-ups").Build(h.M)))
 	h.WantNotInMinutes("Việc thực hiện", "Tiết kiệm").At(8, 10, meeting.ItemBegun{Item: "talk"}).
-		At(8, 20, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Giữ kỷ luật"}},
+		At(8, 20, meeting.ActionGiven{ID: "v1", Text: "Giữ kỷ luật"},
 			meeting.ItemBegun{Item: "rest"}).
 		At(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{Draft: true}).
 		WantMinutes("## 2. Việc năm trước",
@@ -173,8 +173,8 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 // commitments.
 func TestMinutes_EarlierActionsAndPledgeWithoutItems(t *testing.T) {
 	papertest.NewMeeting(t).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-		{NewAction: meeting.NewAction{ID: "f1", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
-	}}, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f2", Text: "Xây nhà"}}).CallRoll().
+		{ID: "f1", Text: "Mở lớp", Origin: "Hội nghị năm 2023"},
+	}}, meeting.PledgeGiven{ID: "f2", Text: "Xây nhà"}).CallRoll().
 		WantNotInMinutes("Mở lớp", "Xây nhà").
 		At(8, 10, meeting.PledgeSigned{Units: []meeting.ID{"a"}}).
 		WantMinutes("Nội dung khác", "Nội dung giao ước thi đua năm 2025:", "- Xây nhà.", "Đại diện 01 trên 05").
@@ -249,9 +249,7 @@ func TestScores_PrintsCurrentHeadsName(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 	h.At(8, 0, meeting.ClusterHeadsNamed{
-		ClusterHeads: meeting.ClusterHeads{
-			Head: meeting.Person{Honorific: "bà", Name: "Lê A", Office: "Giám đốc Sở A"},
-		},
+		Head: meeting.Person{Honorific: "bà", Name: "Lê A", Office: "Giám đốc Sở A"},
 	})
 	if s := head(h); s.Name != "Lê A" {
 		t.Errorf("%+v", s)

@@ -31,12 +31,12 @@ func conferenceOfDirectors(t *testing.T) *papertest.Meeting {
 
 func TestMinutes_NameEveryPersonInFull(t *testing.T) {
 	h := conferenceOfDirectors(t).At(8, 10, meeting.ItemBegun{Item: "talk"},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Unit: "d", Speaker: "Sở D"}},
+		meeting.SpeechQueued{ID: "s", Unit: "d", Speaker: "Sở D"},
 		meeting.SpeechBegun{Speech: "s"}).At(8, 12, meeting.SpeechEnded{Speech: "s"},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h", Year: 2025, Head: meeting.Person{Name: "Lê E"}}})
+		meeting.HeadsAnnounced{ID: "h", Year: 2025, Head: meeting.Person{Name: "Lê E"}})
 	h.WantMinutes("Bà Lê A, Giám đốc Sở A", "Các bà Lê C, Giám đốc Sở C", "Bà Lê D, Giám đốc Sở D, phát biểu",
 		"bà Lê E, Giám đốc Sở E")
-	h.At(8, 20, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: meeting.Comrades}}).
+	h.At(8, 20, meeting.HouseStyleSet{Address: meeting.Comrades}).
 		WantMinutes("Đồng chí Lê A, Giám đốc Sở A", "đồng chí Lê E, Giám đốc Sở E").WantNotInMinutes("Bà ", "bà ")
 }
 
@@ -50,7 +50,7 @@ func TestMinutes_KeepCouncillorsTitles(t *testing.T) {
 	}).At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
 		meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}, meeting.ItemBegun{Item: "talk"},
 		meeting.RoundOpened{
-			ID: "r", Question: "That the gate be mended", Rule: &rule, Motion: meeting.Motion{Mover: "Bob Ray"},
+			ID: "r", Question: "That the gate be mended", Rule: &rule, Mover: "Bob Ray",
 		},
 		meeting.ConsensusAsked{Round: "r", Agreed: true}).Declare(8, 5, "r", "")
 	h.WantMinutes("Cllrs Ann Lee (Chair) and Bob Ray", "Cllr Cy Orr", "Cllr Bob Ray")
@@ -62,11 +62,11 @@ func TestMinutes_FollowMastheadAndPlaceDateLine(t *testing.T) {
 	if d := paper.Minutes(h.M); d.Letterhead.PlaceDate != "" || d.Party {
 		t.Errorf("the usual masthead is %+v", d.Letterhead)
 	}
-	h.At(8, 10, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{DatedMinutes: true}})
+	h.At(8, 10, meeting.HouseStyleSet{DatedMinutes: true})
 	papertest.WantInDocument(t, paper.Minutes(h.M), "Số: 05/BB-CTĐ5", line, "sign: THƯ KÝ")
 	info := h.M.Info
 	info.Authority = "T/M Chi ủy"
-	h.At(8, 10, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Masthead: meeting.PartyMasthead}},
+	h.At(8, 10, meeting.HouseStyleSet{Masthead: meeting.PartyMasthead},
 		meeting.InfoChanged{Info: info})
 	papertest.WantInDocument(t, paper.Minutes(h.M), "Số 05-BB/CTĐ5", line, "sign: NGƯỜI GHI BIÊN BẢN",
 		"sign: CHỦ TRÌ HỘI NGHỊ")
@@ -122,6 +122,6 @@ func TestSignatures_PartyChairIsNamedAfterTheMeeting(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Settings = meeting.Settings{Persons: true, Called: "cuộc họp"}
 	})
-	h.Now(meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Masthead: meeting.PartyMasthead}})
+	h.Now(meeting.HouseStyleSet{Masthead: meeting.PartyMasthead})
 	papertest.WantInDocument(t, paper.Minutes(h.M), "sign: NGƯỜI GHI BIÊN BẢN", "sign: CHỦ TRÌ CUỘC HỌP")
 }

@@ -36,7 +36,7 @@ func TestHeadSignature_Authority(t *testing.T) {
 			s.Info.Authority, s.Info.Signatory, s.Info.Signer = c.authority, c.signatory, c.signer
 		}).
 			At(7, 1, meeting.ClusterHeadsNamed{
-				ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: "Trần A"}},
+				Head: meeting.Person{Name: "Trần A"},
 			}).M
 		s := prose.NewWriter(m).HeadSignature()
 		if got := s.Authority + "|" + s.Office + "|" + s.Name; got != c.want {

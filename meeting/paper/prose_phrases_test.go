@@ -27,9 +27,9 @@ func TestMinutes_NamesMoversOfMotionsTakenTogether(t *testing.T) {
 	} {
 		h := papertest.EventfulCouncil(t, language).At(9, 40, meeting.ItemBegun{Item: "rest"})
 		for _, s := range []meeting.Submission{
-			{ID: "s1", Question: "Buy a table", Motion: meeting.Motion{Mover: "Ann", Seconder: "Ben"}},
-			{ID: "s2", Question: "Buy a chair", Motion: meeting.Motion{Mover: "Ann"}},
-			{ID: "s3", Question: "Buy a lamp", Motion: meeting.Motion{Seconder: "Ben"}},
+			{ID: "s1", Question: "Buy a table", Mover: "Ann", Seconder: "Ben"},
+			{ID: "s2", Question: "Buy a chair", Mover: "Ann"},
+			{ID: "s3", Question: "Buy a lamp", Seconder: "Ben"},
 		} {
 			s.Rule = meeting.MotionRule()
 			h.At(9, 41, meeting.MotionSubmitted{Item: "rest", Submission: s})

@@ -145,7 +145,7 @@ func TestSignedMinutes_ListChangeOfIssuingOrganisation(t *testing.T) {
 func TestSignedMinutes_ListLaterCorrections(t *testing.T) {
 	correct := func(text string) meeting.Body {
 		return meeting.FormallyCorrected{
-			FormalCorrection: meeting.FormalCorrection{Text: text, Reason: "Slip", By: "Ann"},
+			Text: text, Reason: "Slip", By: "Ann",
 		}
 	}
 	for _, earlier := range [][]meeting.Body{nil, {correct("First")}} {
@@ -244,7 +244,7 @@ func TestSignedMinutes_ReadVersion1(t *testing.T) {
 func TestSignedText_KeepsCharactersThatTheRecordWouldNormalise(t *testing.T) {
 	awkward := []string{" ", "a  b\u00a0c\n", "e\u0301\u200d𠀀", `"\u0020\`, "Hoà "}
 	for _, s := range awkward {
-		want := []signedtext.Document{{Document: paper.Document{Heading: strings.Repeat(s, meeting.MaxText)}}}
+		want := []signedtext.Document{{Heading: strings.Repeat(s, meeting.MaxText)}}
 		pieces := signedtext.Encode(want)
 		if _, err := meeting.EncodeBody(meeting.SignedTextStored{Text: pieces}); err != nil {
 			t.Errorf("%q cannot be recorded: %.80v", s, err)

@@ -70,7 +70,7 @@ func TestConclusions_NameThoseWhoAssignedWithChair(t *testing.T) {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Hà"}}}
 		}).CallRoll().At(8, 10, meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "task", By: by, Text: "Mở lớp", Owner: "Sở A"},
+			ID: "task", By: by, Text: "Mở lớp", Owner: "Sở A",
 		})
 		if text := papertest.DumpDocument(paper.KindNamed("conclusions").Build(h.M)[0]); strings.Contains(text,
 			by+" giao") != named {

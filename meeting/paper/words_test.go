@@ -214,15 +214,15 @@ var fingerprintPattern = regexp.MustCompile(`[0-9a-f]{4}( [0-9a-f]{4})+`)
 func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meeting {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { setUpInWords(s, c, words) })
 	h.At(7, 30,
-		meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{
+		meeting.HouseStyleSet{
 			Decider: meeting.NoneChosen, LegalBasis: []string{words[lawSlot]},
-		}},
+		},
 		meeting.GroupsSet{Groups: []meeting.Group{{Name: words[groupSlot], Role: c.Group}}},
 		meeting.PhrasesSet{Phrases: phrase.Set{
 			"proposal.grounds": "{số biên bản} " + words[groundsSlot] + ":", "signatures.chair": "Người điều hành",
 		}},
 		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-			{NewAction: meeting.NewAction{ID: "old", Text: "Mua máy"}, Origin: words[originSlot]},
+			{ID: "old", Text: "Mua máy", Origin: words[originSlot]},
 		}}).CallRoll().
 		At(8, 6, meeting.SubstituteNamed{
 			Unit: "c", Person: meeting.Person{Name: "Lan"}, Authority: words[authorisationSlot],
@@ -234,29 +234,27 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 	consensus := rule
 	consensus.Method = meeting.Consensus
 	h.At(8, 10, meeting.ItemBegun{Item: "talk"},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Mai", Topic: words[topicSlot]}},
+		meeting.SpeechQueued{ID: "s", Speaker: "Mai", Topic: words[topicSlot]},
 		meeting.SpeechBegun{Speech: "s"}).At(8, 12, meeting.SpeechEnded{Speech: "s"}).
 		MoveMotion(8, 20, "m1", words[carriedSlot], business).CountHands(8, 21, "m1", 4, 1, 0).
 		MoveMotion(8, 22, "m2", words[lostSlot], business).CountHands(8, 23, "m2", 1, 4, 0).
 		At(8, 24, meeting.RoundOpened{ID: "m3", Question: words[agreedSlot], Rule: &consensus, Motion: business},
 			meeting.ConsensusAsked{Round: "m3", Agreed: true}).Declare(8, 24, "m3", "").
 		At(8, 25, meeting.ResultStated{
-			ID: "m4", Question: words[statedSlot], Motion: business, Statement: meeting.Statement{Word: c.Word},
+			ID: "m4", Question: words[statedSlot], Motion: business, Word: c.Word,
 		}).
 		At(8, 26, meeting.DecisionMade{ID: "x", Text: words[decisionSlot]},
 			meeting.Classified{Of: "x", Matter: meeting.Business, With: true}).
 		At(8, 27, meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID: "v", Text: words[taskSlot], Owner: words[ownerSlot], Due: words[deadlineSlot],
-			},
+			ID: "v", Text: words[taskSlot], Owner: words[ownerSlot], Due: words[deadlineSlot],
 			With: words[helperSlot],
 		}).
 		At(8, 30, meeting.ItemBegun{Item: "vote"})
 	for hour, id := range []meeting.ID{"flag", "post", "head"} {
 		h.At(9+hour, 0,
-			meeting.Nominated{Election: id, NewNominee: meeting.NewNominee{ID: id + "1", Name: words[nomineeSlot]}},
+			meeting.Nominated{Election: id, ID: id + "1", Name: words[nomineeSlot]},
 			meeting.Nominated{
-				Election: id, NewNominee: meeting.NewNominee{ID: id + "2", Unit: "a", By: words[nominatorSlot]},
+				Election: id, ID: id + "2", Unit: "a", By: words[nominatorSlot],
 			},
 			meeting.NominationsClosed{Election: id}, meeting.RoundOpened{ID: id + "-r", Election: id},
 			meeting.PapersIssued{Round: id + "-r", Issued: 5})
@@ -264,7 +262,7 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 		h.At(9+hour, 10, slices.Repeat([]meeting.Body{ballot}, 5)...).Declare(9+hour, 20, id+"-r", "")
 	}
 	return h.At(12, 0, meeting.VacancyNoted{Election: "vacant", NobodyStood: true}, meeting.ItemBegun{Item: "rest"},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "g", Speaker: words[guestSlot]}},
+		meeting.SpeechQueued{ID: "g", Speaker: words[guestSlot]},
 		meeting.SpeechBegun{Speech: "g"}).At(12, 5, meeting.SpeechEnded{Speech: "g"}, meeting.Closed{Draft: true}).M
 }
 
@@ -309,7 +307,7 @@ func TestMinutes_CallNoMotionSpecialByItsMajority(t *testing.T) {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 			s.Info.Locale = meeting.LocaleAt(meeting.Britain, s.Info.Start)
 		}).CallRoll().At(8, 10, meeting.RoundOpened{
-			ID: "m", Question: "That the rules be changed", Rule: &rule, Motion: meeting.Motion{Special: special},
+			ID: "m", Question: "That the rules be changed", Rule: &rule, Special: special,
 		}).CountHands(8, 11, "m", 4, 1, 0)
 		minutes := papertest.DumpDocument(paper.Minutes(h.M))
 		if strings.Contains(minutes, "special resolution") != special {

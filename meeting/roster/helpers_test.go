@@ -29,15 +29,15 @@ type testMeeting struct {
 // agenda item.
 func newTestMeeting(t tb, units ...string) *testMeeting {
 	h := &testMeeting{t: t, m: &meeting.Meeting{}, now: time.Date(2020, 12, 18, 7, 0, 0, 0, time.UTC)}
-	h.mustRecord(meeting.Created{Setup: meeting.Setup{
+	h.mustRecord(meeting.Created{
 		Info: meeting.Info{
 			Title: "Hội nghị tổng kết", Organisation: "Cụm thi đua số 1", Year: 2020, Start: h.now,
 			Quorum: tally.Fraction{Num: 2, Den: 3}, Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm",
 		},
 		Items: []meeting.NewItem{{ID: "i1", Name: "Điểm danh", Type: meeting.RollCall, Minutes: 10}},
-	}})
+	})
 	for _, u := range units {
-		h.mustRecord(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.newID()), Name: u}})
+		h.mustRecord(meeting.UnitAdded{ID: meeting.ID(h.newID()), Name: u})
 	}
 	return h
 }

@@ -80,7 +80,7 @@ func randomSheet() *rapid.Generator[roster.Sheet] {
 func randomMeeting(t *rapid.T) *testMeeting {
 	h := newTestMeeting(t)
 	for _, u := range rapid.SliceOfN(rapid.SampledFrom(unitWords), 0, 5).Draw(t, "units") {
-		_ = h.record(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.newID()), Name: u}})
+		_ = h.record(meeting.UnitAdded{ID: meeting.ID(h.newID()), Name: u})
 	}
 	for range rapid.IntRange(0, 12).Draw(t, "events") {
 		unit, criterion := meeting.ID("nobody"), meeting.ID("nothing")
@@ -98,12 +98,10 @@ func randomMeeting(t *rapid.T) *testMeeting {
 		}
 		_ = h.record(rapid.SampledFrom([]meeting.Body{
 			meeting.UnitAdded{
-				NewUnit: meeting.NewUnit{ID: meeting.ID(h.newID()), Name: rapid.SampledFrom(unitWords).Draw(t, "name")},
+				ID: meeting.ID(h.newID()), Name: rapid.SampledFrom(unitWords).Draw(t, "name"),
 			},
 			meeting.UnitAdded{
-				NewUnit: meeting.NewUnit{
-					ID: meeting.ID(h.newID()), Name: "Đơn vị " + h.newID(), Representative: person,
-				},
+				ID: meeting.ID(h.newID()), Name: "Đơn vị " + h.newID(), Representative: person,
 			},
 			meeting.RosterImported{
 				Units: []meeting.RosterUnit{{ID: unit, Name: "Văn phòng Bộ", Representative: person, Phone: "0900"}},

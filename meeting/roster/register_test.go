@@ -12,7 +12,7 @@ func TestNewPlan_RequiresFullAwardNames(t *testing.T) {
 	h := newTestMeeting(t)
 	for _, award := range []string{"Cờ thi đua", "Giấy khen, loại một", "Chiến sĩ thi đua cơ sở"} {
 		h.mustRecord(meeting.ElectionAdded{
-			NewElection: meeting.NewElection{ID: meeting.ID(h.newID()), Name: award, Rule: meeting.MotionRule()},
+			ID: meeting.ID(h.newID()), Name: award, Rule: meeting.MotionRule(),
 		})
 	}
 	for cell, want := range map[string]struct {

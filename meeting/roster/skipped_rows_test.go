@@ -144,7 +144,7 @@ func TestNewPlan_MatchesFormerName(t *testing.T) {
 		}
 	}
 	h := renamed()
-	h.mustRecord(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "new", Name: "Văn phòng"}})
+	h.mustRecord(meeting.UnitAdded{ID: "new", Name: "Văn phòng"})
 	if p := h.planImport(splitRows("Đơn vị;Họ tên\nVăn phòng;Ông A")...); p.Entries[0].Held != "Văn phòng" {
 		t.Errorf("%+v", p.Entries)
 	}

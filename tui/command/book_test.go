@@ -37,7 +37,7 @@ func newChainWriter(tb testing.TB, path string) *chainWriter {
 	}
 	s := template.For("Rowing Club").Setup(2015, time.Date(2015, 1, 5, 19, 0, 0, 0, time.UTC), w.NewID)
 	s.Info.Title, s.Items = "Committee", []meeting.NewItem{{ID: "boats", Name: "Boats", Type: meeting.Other}}
-	for _, given := range strings.Fields("Ada Ben Dan Eve Fay Gus Hal Ivy") {
+	for given := range strings.FieldsSeq("Ada Ben Dan Eve Fay Gus Hal Ivy") {
 		s.Units = append(s.Units, meeting.NewUnit{ID: w.NewID(), Name: given + " Otter"})
 	}
 	w.record(s.Info.Start, meeting.Created{Setup: s})
@@ -68,8 +68,10 @@ func (w *chainWriter) hold() {
 	}
 	order := meeting.SectionOrder{Section: meeting.ItemSection(item)}
 	for range 25 {
-		entry := meeting.EntryEdit{Key: meeting.TypedTextKey(w.NewID())}
-		entry.Lines = []string{strings.TrimSpace(strings.Repeat("The water was high again. ", 8))}
+		entry := meeting.EntryEdit{
+			Key:   meeting.TypedTextKey(w.NewID()),
+			Lines: []string{strings.TrimSpace(strings.Repeat("The water was high again. ", 8))},
+		}
 		order.Keys = append(order.Keys, entry.Key)
 		w.record(at, meeting.MinutesEdited{Entries: []meeting.EntryEdit{entry}, Orders: []meeting.SectionOrder{order}})
 	}
@@ -121,9 +123,11 @@ func TestExport_WarnsIfActionDiffersFromList(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "club.db")
 	w := newChainWriter(t, path)
 	w.hold()
-	line := meeting.EntryEdit{Key: meeting.ActionKey("oars")}
-	line.Lines = []string{"Action: Ada Otter to buy oars"}
-	line.Fact = meeting.Fact{Text: "Ada Otter to buy oars", Owner: "Ben Otter"}
+	line := meeting.EntryEdit{
+		Key:   meeting.ActionKey("oars"),
+		Lines: []string{"Action: Ada Otter to buy oars"},
+		Fact:  meeting.Fact{Text: "Ada Otter to buy oars", Owner: "Ben Otter"},
+	}
 	w.saveAndSchedule("first", meeting.MinutesEdited{
 		Entries: []meeting.EntryEdit{line},
 		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection("boats"), Keys: []meeting.EntryKey{line.Key}}},

@@ -86,7 +86,7 @@ func TestSecondConference_TakesItsOwnRoomFromLetteredParts(t *testing.T) {
 	s := startWithoutMeeting(t)
 	s.prepareFromLettered()
 	head := s.savedMeeting().Units[6].Sent()
-	s.holdPreparedConference(meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2027, Head: head}})
+	s.holdPreparedConference(meeting.HeadsAnnounced{ID: "heads", Year: 2027, Head: head})
 
 	s.advanceClock(30 * 24 * time.Hour) // F4 no longer opens the unsigned minutes
 	s.meetingID, s.effort.keys = "", 0

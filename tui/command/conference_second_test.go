@@ -69,8 +69,8 @@ func TestSecondConference_IsPreparedInThirtyFiveKeysAndSignedUnedited(t *testing
 	s.startUI()
 	s.prepareFromParagraphs()
 	head := s.savedMeeting().Units[1].Sent()
-	s.holdPreparedConference(meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2027, Head: head}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "task", Text: "Gửi hồ sơ"}})
+	s.holdPreparedConference(meeting.HeadsAnnounced{ID: "heads", Year: 2027, Head: head},
+		meeting.ActionGiven{ID: "task", Text: "Gửi hồ sơ"})
 
 	s.advanceClock(30 * 24 * time.Hour) // F4 no longer opens the unsigned minutes
 	s.meetingID, s.effort.keys = "", 0

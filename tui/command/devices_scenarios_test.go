@@ -70,7 +70,7 @@ func TestDevices_NewVoteDoesNotInterruptTeller(t *testing.T) {
 	s.appendEvents("secretary", meeting.ElectionAdded{NewElection: award})
 	for i, u := range s.savedMeeting().Units[:2] {
 		s.appendEvents("secretary", meeting.Nominated{
-			Election: "t-x", NewNominee: meeting.NewNominee{ID: []meeting.ID{"n-x", "n-y"}[i], Unit: u.ID},
+			Election: "t-x", ID: []meeting.ID{"n-x", "n-y"}[i], Unit: u.ID,
 		})
 	}
 	s.appendEvents("secretary", meeting.NominationsClosed{Election: "t-x"},

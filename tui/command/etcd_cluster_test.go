@@ -175,7 +175,7 @@ func TestCluster_TypingDoesNotJoinTextOfStoppedConsole(t *testing.T) {
 
 func TestCluster_RecordsSpeechNoteOfStoppedConsole(t *testing.T) {
 	fixture.OutsideSample(t)
-	queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}}
+	queued := meeting.SpeechQueued{ID: "s1", Speaker: "Thanh tra"}
 	url := startCluster(t, append(story.Begun(5, 5), queued, meeting.SpeechBegun{Speech: "s1"}))
 	here, there := newConsole(t, url), newConsole(t, url)
 	there.Show(ui.SpeakersScreen).Press("ctrl+n", "The door sticks.")

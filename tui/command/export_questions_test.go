@@ -79,7 +79,7 @@ func TestExport_RefusesClosedMeetingWithOpenQuestion(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.English, "board", "1. Welcome", "2. Kites").Begin(1, 2)
 	key := meeting.ExcusedDetail.Key("line")
 	h.Record(meeting.MinutesEdited{
-		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: []string{line}}}},
+		Entries: []meeting.EntryEdit{{Key: key, Lines: []string{line}}},
 		Orders:  []meeting.SectionOrder{{Section: h.Section(2), Keys: []meeting.EntryKey{key}}},
 	})
 

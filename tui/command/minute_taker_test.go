@@ -48,7 +48,7 @@ func newMinuteTaker(t *testing.T, l lang.Lang, now time.Time) *minuteTaker {
 	s := &minuteTaker{&secretary{t: t, clock: &atomic.Int64{}, exportDir: t.ArtifactDir()}, l, now.Location()}
 	s.clock.Store(now.Unix())
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
-	app, err := tui.New(fakeOpener{Backend: data.Backend{Keeper: backup.NewKeeper(s.store), Out: s.exportDir, Lang: l}},
+	app, err := tui.New(fakeOpener{Keeper: backup.NewKeeper(s.store), Out: s.exportDir, Lang: l},
 		tui.Options{
 			OnUnhandled: teadriver.FailOnMessage(s.t), OnPanic: teadriver.FailOnPanic(s.t), Lang: l, Now: s.localTime,
 		})

@@ -12,7 +12,7 @@ import (
 func TestNewAfter_CountsConfidentialBusiness(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(4)},
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "zqx"}}, meeting.Closed{}))
+		meeting.ActionGiven{ID: "a1", Text: "zqx"}, meeting.Closed{}))
 	record, err := s.Backend.Events(story.MeetingID)
 	fixture.Must(t, err)
 	var out strings.Builder

@@ -54,16 +54,16 @@ func parseSeatsFlags(m *meeting.Meeting, values []string) (seatsByName, error) {
 
 	given := seatsByName{}
 	for _, value := range values {
-		sign := strings.LastIndex(value, "=") // a name may have one too
-		seats, err := strconv.Atoi(strings.TrimSpace(value[sign+1:]))
-		if sign < 0 || err != nil || seats < 0 {
+		election, number, found := strings.CutLast(value, "=") // a name may have one too
+		seats, err := strconv.Atoi(strings.TrimSpace(number))
+		if !found || err != nil || seats < 0 {
 			return nil, usageError(lang.Text{
 				`Không đọc được --seats “%s”. Hãy ghi như "Cờ thi đua=2".`,
 				`Cannot read --seats “%s”. Write it like "Committee=4".`,
 			}, value)
 		}
 
-		typed := name.Normalize(value[:sign])
+		typed := name.Normalize(election)
 		at := slices.IndexFunc(elections, func(election string) bool { return name.Equal(election, typed) })
 		if at < 0 {
 			return nil, usageError(lang.Text{

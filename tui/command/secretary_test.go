@@ -104,7 +104,7 @@ func (s *secretary) openDatabase(path string) {
 
 func (s *secretary) startUI() {
 	s.t.Helper()
-	app, err := tui.New(fakeOpener{Backend: data.Backend{Keeper: backup.NewKeeper(s.store), Out: s.exportDir}},
+	app, err := tui.New(fakeOpener{Keeper: backup.NewKeeper(s.store), Out: s.exportDir},
 		tui.Options{
 			OnUnhandled: teadriver.FailOnMessage(s.t), OnPanic: teadriver.FailOnPanic(s.t),
 			MeetingID: s.meetingID, Now: s.now,

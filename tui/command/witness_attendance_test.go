@@ -119,8 +119,8 @@ func TestDocuments_SecretBallotWithSignInSheet(t *testing.T) {
 		story.WithSetup(story.Created(0), func(s *meeting.Setup) {
 			s.Elections[0].Rule = meeting.Majorities()[0].Rule
 		}),
-		meeting.ItemBegun{Item: story.ItemID(1)}, meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}},
-		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "Tổ Một"}},
+		meeting.ItemBegun{Item: story.ItemID(1)}, meeting.AttendanceCounted{Sheet: true},
+		meeting.Nominated{Election: story.MinistryAward, ID: "n1", Name: "Tổ Một"},
 		meeting.NominationsClosed{Election: story.MinistryAward}))}
 	w.Show(ui.VoteScreen).Press("enter", "ctrl+s", "enter")
 	w.WantNoEvents(func() { w.Press("ctrl+s") })

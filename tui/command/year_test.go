@@ -133,7 +133,7 @@ func createdByEachRoute(t *testing.T, now time.Time, programme string) map[strin
 // holdYearEnd takes the agenda of the planned conference m, with its award and its pledge.
 func holdYearEnd(m *meeting.Meeting) *meeting.Meeting {
 	for _, unit := range []string{"Vụ Mây", "Vụ Gió", "Vụ Mưa"} {
-		storytest.TryToRecord(m, meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: data.Backend{}.NewID(), Name: unit}})
+		storytest.TryToRecord(m, meeting.UnitAdded{ID: data.Backend{}.NewID(), Name: unit})
 	}
 	if m.Info.Pledge == "" {
 		info := m.Info

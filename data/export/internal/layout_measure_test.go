@@ -66,10 +66,10 @@ func TestFitTables_BreaksNoWords(t *testing.T) {
 	_, cell := page.TableStyles(fitted)
 	for i, width := range layout.ColumnWidths(fitted.Columns, layout.MMToTwips(page.TextWidth())) {
 		word := 0.0
-		for _, text := range strings.Fields(table.Columns[i].Title) {
+		for text := range strings.FieldsSeq(table.Columns[i].Title) {
 			word = max(word, typeface.TimesBold.Width(text, float64(cell.Size)))
 		}
-		for _, text := range strings.Fields(table.Rows[0][i]) {
+		for text := range strings.FieldsSeq(table.Rows[0][i]) {
 			word = max(word, typeface.TimesRegular.Width(text, float64(cell.Size)))
 		}
 		if word+2*layout.CellPaddingX > float64(width)/layout.TwipsPerPoint {

@@ -145,7 +145,7 @@ func TestPDF_LastPageIsNotEmpty(t *testing.T) {
 	}
 	for _, d := range seeded.Sample(documents) {
 		var pages []string
-		for _, part := range strings.Split(string(exporttest.UncompressedPDF(t, d)), "endstream") {
+		for part := range strings.SplitSeq(string(exporttest.UncompressedPDF(t, d)), "endstream") {
 			if text := strings.TrimSpace(exporttest.ExtractPDFText([]byte(part))); text != "" {
 				pages = append(pages, text)
 			}

@@ -100,7 +100,7 @@ func newReader(in io.Reader) *reader {
 	lines := bufio.NewScanner(transform.NewReader(in, unicode.BOMOverride(transform.Nop)))
 	lines.Buffer(make([]byte, 64<<10), maxLineBytes)
 	lines.Split(splitLines)
-	return &reader{File: File{Invalid: map[string]int{}}, lines: lines, aliases: map[string]int{}}
+	return &reader{Invalid: map[string]int{}, lines: lines, aliases: map[string]int{}}
 }
 
 // splitLines is like [bufio.ScanLines], but a lone carriage return also ends a

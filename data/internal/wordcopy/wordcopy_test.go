@@ -56,7 +56,7 @@ func newMeeting(t *testing.T, title string) *meeting.Meeting {
 func meetingWithSecret(t *testing.T, title, person string) *meeting.Meeting {
 	t.Helper()
 	m := &meeting.Meeting{}
-	record(t, m, meeting.Created{Setup: meeting.Setup{
+	record(t, m, meeting.Created{
 		Info: meeting.Info{
 			Title: title, Organisation: "Hall Trust", Year: 2026, Locale: meeting.Locale{Language: meeting.Britain},
 			Quorum: tally.Fraction{Num: 1, Den: 2}, Head: "Chair", Deputy: "Vice-chair", Start: start,
@@ -65,7 +65,7 @@ func meetingWithSecret(t *testing.T, title, person string) *meeting.Meeting {
 			{ID: "i1", Name: "Building", Type: meeting.Discussion},
 			{ID: "i2", Name: "Staff", Type: meeting.Discussion, Who: person},
 		},
-	}})
+	})
 	record(t, m, meeting.ConfidentialitySet{Item: "i2", Confidential: true})
 	record(t, m, meeting.ItemBegun{Item: "i1"})
 	write(t, m, "i1", "The roof leaks.")
@@ -173,7 +173,7 @@ func TestRead_Refusals(t *testing.T) {
 func TestRead_ReportsChangesThatAreNotCompared(t *testing.T) {
 	t.Parallel()
 	m := newMeeting(t, "Trustees")
-	record(t, m, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{PageFooter: []string{"Charity 1234"}}})
+	record(t, m, meeting.HouseStyleSet{PageFooter: []string{"Charity 1234"}})
 	var logo bytes.Buffer
 	fixture.Must(t, png.Encode(&logo, image.NewGray(image.Rect(0, 0, 9, 9))))
 	office := export.Office{Logo: logo.Bytes()}

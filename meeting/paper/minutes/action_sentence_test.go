@@ -33,7 +33,7 @@ func TestActionSentence_SaysWhoDoesWhatByWhen(t *testing.T) {
 		{meeting.Vietnam, "Báo cáo phải đủ", "Sở A", "", "Quý I", "Sở A: Báo cáo phải đủ (thời hạn: Quý I)"},
 	} {
 		d := meeting.Action{
-			NewAction: meeting.NewAction{Text: c.text, Owner: c.owner, Due: c.due}, With: c.with,
+			Text: c.text, Owner: c.owner, Due: c.due, With: c.with,
 		}
 		m := &meeting.Meeting{}
 		m.Info.Locale.Language = c.language
@@ -56,7 +56,7 @@ func TestActionSentence_AddressesListedOwner(t *testing.T) {
 		"TS. Lê An":     "TS. Lê An: Lập dự toán",
 		"Văn phòng":     "Văn phòng: Lập dự toán",
 	} {
-		d := &meeting.Action{NewAction: meeting.NewAction{Text: "Lập dự toán", Owner: owner}}
+		d := &meeting.Action{Text: "Lập dự toán", Owner: owner}
 		if got := w.actionSentences([]*meeting.Action{d})[0]; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -11,8 +11,8 @@ import (
 
 func TestLetterheadFieldNames_CoverEveryField(t *testing.T) {
 	fields := reflect.TypeFor[meeting.Letterhead]()
-	for i := range fields.NumField() {
-		name, _, _ := strings.Cut(fields.Field(i).Tag.Get("json"), ",")
+	for field := range fields.Fields() {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if letterheadFieldNames[name] == (lang.Text{}) {
 			t.Errorf("%s has no display name", name)
 		}

@@ -310,7 +310,7 @@ func (e *Entry) isPrinted() bool { return !e.Omit && !e.hidden && !e.hasLostItsS
 // newMinutesEntry returns a passage of the minutes with the given key and
 // source. It calls writeText and captures the output as the passage's text.
 func (w *writer) newMinutesEntry(key meeting.EntryKey, source entrySource, writeText func()) Entry {
-	return Entry{EntryState: EntryState{Key: key}, Generated: w.CaptureBlocks(writeText), entrySource: source}
+	return Entry{Key: key, Generated: w.CaptureBlocks(writeText), entrySource: source}
 }
 
 // withoutEmptyEntries removes, in place, the passages of the minutes that have

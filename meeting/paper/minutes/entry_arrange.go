@@ -20,7 +20,7 @@ func (w *writer) newEntryWithFixedPosition(key meeting.EntryKey, write func()) E
 // headingEntry returns the heading of a section of the minutes as an [Entry]
 // that prints the given blocks.
 func headingEntry(section meeting.SectionID, blocks ...document.Block) Entry {
-	return Entry{EntryState: EntryState{Key: meeting.HeadingKey(section)}, Kind: HeadingEntry, Generated: blocks}
+	return Entry{Key: meeting.HeadingKey(section), Kind: HeadingEntry, Generated: blocks}
 }
 
 // applySecretaryOrderAndWording returns the generated sections of the minutes

@@ -149,15 +149,15 @@ func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 func placeholderForUnknownEntry(want EntryState) *Entry {
 	key := want.Key
 	if key.IsTypedText() {
-		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}
+		return &Entry{Key: key, Kind: TextEntry}
 	}
 	if want.Fact.Text != "" {
-		return &Entry{EntryState: EntryState{Key: key}}
+		return &Entry{Key: key}
 	}
 	if isListingKey(key) {
-		return &Entry{EntryState: EntryState{Key: key, Omit: true}, wording: meeting.EntryWording{Omit: true}}
+		return &Entry{Key: key, Omit: true, wording: meeting.EntryWording{Omit: true}}
 	}
-	return &Entry{EntryState: EntryState{Key: key}, Locked: true}
+	return &Entry{Key: key, Locked: true}
 }
 
 // addWordingChange compares the entry e with its wanted state, and adds any

@@ -17,7 +17,7 @@ func TestEntry_KnowsDecimalVotes(t *testing.T) {
 		"Có 136,7 phiếu tán thành.":        false,
 		"Carried with 13670 votes.":        true,
 	} {
-		e := &Entry{EntryState: EntryState{Lines: []string{line}}, entrySource: entrySource{round: r}}
+		e := &Entry{Lines: []string{line}, round: r}
 		if got := e.hasNumberNotInRecord(nil); got != want {
 			t.Errorf("hasNumberNotInRecord(%q) = %t, want %t", line, got, want)
 		}

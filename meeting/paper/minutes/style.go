@@ -81,7 +81,7 @@ func (w *writer) keepRewordingAcrossMinutesStyles(sections []Section) []Section 
 			if theirs.isReworded() && theirs.Generated != nil && theirs.Key != entrykey.NotReached {
 				if e == nil {
 					in = &sections[home]
-					in.Entries = slices.Insert(in.Entries, next, Entry{EntryState: EntryState{Key: theirs.Key}})
+					in.Entries = slices.Insert(in.Entries, next, Entry{Key: theirs.Key})
 					e = &in.Entries[next]
 				}
 				e.rememberTextFromOtherMinutesStyle(theirs)

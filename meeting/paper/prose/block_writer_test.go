@@ -18,7 +18,7 @@ func TestWriteNote_KeepsSignsAndPunctuation(t *testing.T) {
 		"•Hedges.":              document.Dash("Hedges."),
 		"Guðrún said “no”.":     document.Text("Guðrún said “no”."),
 	} {
-		w := BlockWriter{Formatter: Formatter{Locale: meeting.Locale{Language: meeting.America}}}
+		w := BlockWriter{Language: meeting.America}
 		w.WriteNote(line)
 		if !reflect.DeepEqual(w.Body, []document.Block{want}) {
 			t.Errorf("writeNote(%q) wrote %#v, want %#v", line, w.Body, want)

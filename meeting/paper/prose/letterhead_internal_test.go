@@ -9,10 +9,10 @@ import (
 
 func TestKeepNamesTogether(t *testing.T) {
 	m := &meeting.Meeting{Elections: []*meeting.Election{
-		{NewElection: meeting.NewElection{ID: "a", Name: "Cờ thi đua"}},
-		{NewElection: meeting.NewElection{ID: "b", Name: "Cờ", Official: "Cờ thi đua  của Chính phủ"}},
-		{NewElection: meeting.NewElection{ID: "c", Name: strings.Repeat("Danh hiệu rất dài ", 4)}},
-		{NewElection: meeting.NewElection{ID: "d", Name: "Bầu Trưởng Cụm", Office: meeting.HeadOffice}},
+		{ID: "a", Name: "Cờ thi đua"},
+		{ID: "b", Name: "Cờ", Official: "Cờ thi đua  của Chính phủ"},
+		{ID: "c", Name: strings.Repeat("Danh hiệu rất dài ", 4)},
+		{ID: "d", Name: "Bầu Trưởng Cụm", Office: meeting.HeadOffice},
 	}}
 	for in, want := range map[string]string{
 		"Tặng Cờ thi đua của Chính phủ và Cờ thi đua": "Tặng Cờ~thi~đua~của~Chính~phủ và Cờ~thi~đua",

@@ -21,7 +21,7 @@ type Writer struct {
 
 // NewWriter returns a Writer for a document of m, with an empty body.
 func NewWriter(m *meeting.Meeting) *Writer {
-	w := &Writer{BlockWriter: BlockWriter{Formatter: NewFormatter(m)}, M: m}
+	w := &Writer{Formatter: NewFormatter(m), M: m}
 	w.clerk = w.clerkTitle()
 	return w
 }

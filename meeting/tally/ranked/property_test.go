@@ -30,7 +30,7 @@ func forRandomElections(t *testing.T, check func(e election, rng *rand.Rand) (pr
 	for seed := range cases {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		lines := 1 + rng.IntN(8)
-		e := election{Vote: ranked.Vote{Rule: tally.Rule{Quota: 1 + rng.IntN(4)}}}
+		e := election{Rule: tally.Rule{Quota: 1 + rng.IntN(4)}}
 		if seed%3 == 0 {
 			e.Reopen = "B"
 		}

@@ -137,7 +137,7 @@ func (p *Pile) Count(election Election) Result {
 		panic("ranked: too many candidates")
 	}
 	c := counter{
-		Result:      Result{System: election.System, Seats: election.Seats},
+		System: election.System, Seats: election.Seats,
 		preferences: p.preferences, lots: election.Lots, vacancies: election.Seats, total: Value(p.votes) * One,
 		reopenLine: slices.Index(election.Names, election.Reopen),
 	}

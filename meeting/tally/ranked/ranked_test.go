@@ -97,7 +97,7 @@ func TestCount_StopsForLotAndContinues(t *testing.T) {
 	wantOutcome(t, count(t, "ABC", 1, papers, ranked.Lot{Tie: tie, Drawn: "B"}), "decided [C], tied [], open 0")
 	wantOutcome(t, count(t, "ABC", 1, papers, ranked.Lot{Tie: tie, Drawn: "C"}), "decided [B], tied [], open 0")
 
-	stale := ranked.Lot{Tie: ranked.Tie{Action: ranked.Exclusion, Among: []string{"A", "B"}}, Drawn: "B"}
+	stale := ranked.Lot{Action: ranked.Exclusion, Among: []string{"A", "B"}, Drawn: "B"}
 	wantOutcome(t, count(t, "ABC", 1, papers, stale), "tied [], tied [B C], open 1")
 }
 

@@ -20,8 +20,8 @@ func BenchmarkCorrection(b *testing.B) {
 		meeting.ItemBegun{Item: story.ItemID(1)},
 		storytest.MarkPresent(members),
 		meeting.ResultStated{
-			ID: "m1", Question: "Buy desks", Motion: meeting.Motion{Mover: "Member 250"},
-			Statement: meeting.Statement{Word: meeting.WordAgreed},
+			ID: "m1", Question: "Buy desks", Mover: "Member 250",
+			Word: meeting.WordAgreed,
 		},
 		meeting.Closed{Draft: true},
 	}

@@ -159,10 +159,10 @@ func (e entries) report() []meeting.Body {
 
 func (e entries) motions() []meeting.Body {
 	votes := []tally.Votes{{Agree: e.inFavour, Disagree: 6 - e.inFavour}}
-	stated := meeting.ResultStated{ID: "m2", Question: "Buy chairs", Statement: meeting.Statement{Word: e.outcome}}
+	stated := meeting.ResultStated{ID: "m2", Question: "Buy chairs", Word: e.outcome}
 	bodies := []meeting.Body{
 		meeting.RoundOpened{
-			ID: "m1", Question: "Buy desks", Rule: story.HandsRule(), Motion: meeting.Motion{Mover: e.firstMember},
+			ID: "m1", Question: "Buy desks", Rule: story.HandsRule(), Mover: e.firstMember,
 		},
 		meeting.TotalsEntered{Round: "m1", Totals: tally.Totals{Returned: 6, Valid: 6, Names: votes}},
 		meeting.RoundDeclared{Round: "m1"},

@@ -24,7 +24,7 @@ type shareVote struct {
 
 func (v shareVote) open(t *testing.T) *story.Story {
 	t.Helper()
-	weighted := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	weighted := meeting.VotesWeighted{Measure: meeting.Shares}
 	count := []meeting.Body{storytest.RoofMotion(v.method, true)}
 	if v.method == meeting.SecretPapers {
 		count = append(count, meeting.PapersIssued{Round: "r1", Issued: 3, Votes: v.shares + 200})
@@ -38,7 +38,7 @@ func (v shareVote) open(t *testing.T) *story.Story {
 		}
 		if v.method == meeting.SecretPapers {
 			cast = meeting.PaperSealed{
-				Round: "r1", Marks: tally.Marks{side}, PaperVotes: meeting.PaperVotes{Card: card, Votes: votes},
+				Round: "r1", Marks: tally.Marks{side}, Card: card, Votes: votes,
 			}
 		}
 		count = append(count, cast)
@@ -98,7 +98,7 @@ func TestMistakes_PreviewNamesVotesThatCannotFollowShares(t *testing.T) {
 
 func TestMistakes_WholeCardFollowsAddedOrStruckProxy(t *testing.T) {
 	t.Parallel()
-	cast := meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 1, Split: meeting.Split{For: 2}}
+	cast := meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 1, For: 2}
 	bodies := append(story.Committee(4), storytest.Proxy(5, meeting.Party{Unit: story.MemberID(1)}))
 	s := openDeclared(t, append(bodies, storytest.RoofMotion(meeting.ShowOfHands, true), cast))
 	s.Show(ui.AttendanceScreen).Press("end").Choose(text.CorrectThis)

@@ -172,9 +172,9 @@ func TestBusiness_MeetingChangesSeatsAfterTheCount(t *testing.T) {
 func withTypedWinner(t *testing.T) *story.Story {
 	t.Helper()
 	winner := meeting.Nominated{
-		Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Lê Văn Hùng"},
+		Election: story.MinistryAward, ID: "w", Name: "Lê Văn Hùng",
 	}
-	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "g3", Person: meeting.Person{Name: winner.Name}}}
+	guest := meeting.GuestAdded{ID: "g3", Person: meeting.Person{Name: winner.Name}}
 	return story.OpenIn(t, lang.English, append(story.Begun(5, 5), guest, winner,
 		meeting.NominationsClosed{Election: story.MinistryAward},
 		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}}))

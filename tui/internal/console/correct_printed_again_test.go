@@ -16,9 +16,9 @@ func TestEditedFact_IsCorrectedFromItsPresentValue(t *testing.T) {
 	heads := meeting.Heads{ID: "again", Year: 2021, Head: meeting.Person{Name: "Nia Next"}, Number: "Edited"}
 	guest := meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Ivy Guest", Office: "Edited"}}
 	for _, edit := range []meeting.Body{
-		meeting.SpeechChanged{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Ivy Guest", Topic: "the Edited ditch"}},
+		meeting.SpeechChanged{ID: "s1", Speaker: "Ivy Guest", Topic: "the Edited ditch"},
 		meeting.DecisionChanged{Decision: "dec", Text: "Paint the Edited gate"},
-		meeting.ActionChanged{NewAction: meeting.NewAction{ID: "d1", Text: "Book the Edited choir"}},
+		meeting.ActionChanged{ID: "d1", Text: "Book the Edited choir"},
 		meeting.GuestChanged{Guest: guest},
 		meeting.HeadsAnnounced{Heads: heads},
 	} {

@@ -195,7 +195,7 @@ func closedCommittee(t *testing.T, business ...meeting.Body) closedMeeting {
 
 func TestMember_ListedByMistakeIsRemoved(t *testing.T) {
 	t.Parallel()
-	noVote := meeting.PersonParticipation{ID: story.MemberID(5), Participation: meeting.Participation{NoVote: true}}
+	noVote := meeting.PersonParticipation{ID: story.MemberID(5), NoVote: true}
 	s := closedCommittee(t, meeting.ParticipationSet{People: []meeting.PersonParticipation{noVote}},
 		meeting.PledgeSigned{Units: storytest.MarkPresent(5).Units})
 	s.find("Joan Whitby").Press("ctrl+e", "not a member", "enter").Want("What will change")

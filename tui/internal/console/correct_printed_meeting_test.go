@@ -92,7 +92,7 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 	}
 	report := []meeting.Body{
 		meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Ivy Guest", Topic: "drainage"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Ivy Guest", Topic: "drainage"},
 		meeting.SpeechBegun{Speech: "s1"},
 		meeting.SpeechEnded{Speech: "s1"},
 		storytest.TypedText(story.ItemID(2), "The roof has nine holes, and needs salt+sand."),
@@ -101,14 +101,14 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 	motion := []meeting.Body{
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.RoundOpened{
-			ID: "m1", Question: "Buy desks", Rule: story.HandsRule(), Motion: meeting.Motion{Mover: member(2)},
+			ID: "m1", Question: "Buy desks", Rule: story.HandsRule(), Mover: member(2),
 		},
 		meeting.TotalsEntered{
 			Round: "m1", Totals: tally.Totals{Returned: 6, Valid: 6, Names: []tally.Votes{{Agree: 4, Disagree: 2}}},
 		},
 		meeting.RoundDeclared{Round: "m1"},
 		meeting.DecisionMade{ID: "dec", Text: "Paint the fence"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Book the band", Owner: member(6)}},
+		meeting.ActionGiven{ID: "d1", Text: "Book the band", Owner: member(6)},
 		meeting.ChairTaken{Who: "Olga Relief"},
 	}
 
@@ -126,7 +126,7 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 			meeting.ConfidentialitySet{Item: "staff", Confidential: true},
 			meeting.ResultStated{
 				ID: "m2", Question: "Pay " + storytest.SecretMarker,
-				Statement: meeting.Statement{Word: meeting.WordAgreed},
+				Word: meeting.WordAgreed,
 			},
 		},
 		{
@@ -138,7 +138,7 @@ func printedBusiness(l lang.Lang) [][]meeting.Body {
 			meeting.ItemBegun{Item: story.ItemID(5)},
 			meeting.HeadsAnnounced{Heads: heads},
 			storytest.Proxy(7, meeting.Party{Name: "Pam Proxy"}),
-			meeting.NextDateSet{NextDate: meeting.NextDate{Words: "at harvest"}},
+			meeting.NextDateSet{Words: "at harvest"},
 			meeting.Closed{Draft: true},
 		},
 	}
@@ -152,7 +152,7 @@ func openClosed(t *testing.T, l lang.Lang, more ...meeting.Body) closedMeeting {
 	r.add(printedSetup(l), storytest.ConciseFromStart)
 	r.add(plainEntries().scores()...)
 	if l == lang.Vietnamese {
-		r.add(meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: r.m.Officers[0].Person}})
+		r.add(meeting.ClusterHeadsNamed{Head: r.m.Officers[0].Person})
 	}
 	items := printedBusiness(l)
 	last := len(items) - 1

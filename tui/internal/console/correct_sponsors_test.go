@@ -16,10 +16,10 @@ func closedWithSponsors(t *testing.T) closedMeeting {
 	election := h.Election(1).ID
 	h.Record(
 		meeting.Nominated{
-			Election: election, NewNominee: meeting.NewNominee{ID: "a", Name: "Zoe Tansy", By: "Gus Pike"},
+			Election: election, ID: "a", Name: "Zoe Tansy", By: "Gus Pike",
 		},
 		meeting.NomineeSeconderSet{Election: election, Nominee: "a", Seconder: "Ivo Lake", With: true},
-		meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: election, ID: "b", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: election})
 	h.Elect(1)
 	return closedMeeting{h.Record(meeting.Closed{Draft: true}).Open(), lang.English}

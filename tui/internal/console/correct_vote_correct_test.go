@@ -75,7 +75,7 @@ func TestCorrection_OfEveryMethodIsDisclosed(t *testing.T) {
 			"poll",
 			events{
 				storytest.RoofMotion(meeting.ShowOfHands, true),
-				meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 4, Split: meeting.Split{Against: 20}},
+				meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 4, Against: 20},
 				meeting.RemainingVotesAssigned{Round: "r1", Candidate: "r1", Side: tally.Agree},
 			},
 			[]string{"2", "-", "enter", "f4"},
@@ -174,7 +174,7 @@ func TestCorrection_LeavesResultAboveLaterText(t *testing.T) {
 	order := meeting.SectionOrder{
 		Section: meeting.ItemSection(story.ItemID(2)), Keys: []meeting.EntryKey{meeting.VoteKey("r1"), later},
 	}
-	typed := meeting.EntryEdit{Key: later, EntryWording: meeting.EntryWording{Lines: []string{"Thanks to all."}}}
+	typed := meeting.EntryEdit{Key: later, Lines: []string{"Thanks to all."}}
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.MinutesEdited{Entries: []meeting.EntryEdit{typed}, Orders: []meeting.SectionOrder{order}})
 	s.Restart()

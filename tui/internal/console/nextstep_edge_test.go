@@ -16,7 +16,7 @@ import (
 )
 
 var secretaryNamed = meeting.OfficerAdded{
-	Officer: meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"}},
+	ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
 }
 
 func TestNextStep_HandlesEmptyAgenda(t *testing.T) {
@@ -122,7 +122,7 @@ func TestNextStep_ReplacesAbsentTeller(t *testing.T) {
 	bodies := []meeting.Body{
 		c,
 		meeting.OfficerAdded{
-			Officer: meeting.Officer{ID: "o7", Role: meeting.Teller, Person: c.Units[4].Representative},
+			ID: "o7", Role: meeting.Teller, Person: c.Units[4].Representative,
 		},
 		meeting.ItemBegun{Item: story.ItemID(1)},
 		storytest.MarkPresent(4),

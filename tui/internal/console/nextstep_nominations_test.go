@@ -97,7 +97,7 @@ func withoutMemberList() []meeting.Body {
 }
 
 func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
-	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 9, Present: 9}}
+	counted := meeting.AttendanceCounted{Members: 9, Present: 9}
 	s := story.OpenIn(t, lang.English, append(withoutMemberList(), counted))
 	s.Press("f4", "Amy Ash", "f4", "Cai Cedar", "f4")
 	s.Want("F4  Close nominations")
@@ -106,9 +106,9 @@ func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
 
 func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
 	s := story.OpenIn(t, lang.English, slices.Concat(withoutMemberList(), []meeting.Body{
-		meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Present: 9}},
-		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x1", Name: "Amy Ash"}},
-		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x2", Name: "Cai Cedar"}},
+		meeting.AttendanceCounted{Present: 9},
+		meeting.Nominated{Election: story.MinistryAward, ID: "x1", Name: "Amy Ash"},
+		meeting.Nominated{Election: story.MinistryAward, ID: "x2", Name: "Cai Cedar"},
 		meeting.NominationsClosed{Election: story.MinistryAward},
 	}))
 	storytest.WantStep(s, lang.English, text.DueHeadCount)

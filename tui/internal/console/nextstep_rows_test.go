@@ -179,7 +179,7 @@ func TestRows_F4EnterAndEscRecordNoName(t *testing.T) {
 func TestRows_PreparedDirectionsNeedTheirSpeaker(t *testing.T) {
 	t.Parallel()
 	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"),
-		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{"Trồng thêm cây."}}})
+		meeting.CeremonyPrepared{Directions: []string{"Trồng thêm cây."}})
 	s := story.Open(t, bodies).Press("f4", "f4", "f4", "f4", "f4")
 	s.Assert(len(s.M().Actions) == 0, "F4 has recorded %v", s.M().Actions)
 }

@@ -160,7 +160,7 @@ func (b *Buffer) FactAtCursor(m *meeting.Meeting) (label.Kind, meeting.Fact) {
 	case r.isFact():
 		s = r.statement(b.CursorEntryLines())
 	case kind.IsFact():
-		s = statement{Fact: meeting.Fact{Text: label.CutLabel(r.text)}, reread: kind == label.Action}
+		s = statement{Text: label.CutLabel(r.text), reread: kind == label.Action}
 	}
 	if s.reread {
 		return kind, ReviseAction(m, s.Fact, s.basis)

@@ -306,7 +306,7 @@ func withHeadings(sections []paper.Section, edits []meeting.HeadingEdit) []paper
 		return slices.IndexFunc(sections, func(s paper.Section) bool { return s.Item != nil && s.Item.ID == item })
 	}
 	for _, e := range edits {
-		it := &meeting.Item{NewItem: meeting.NewItem{ID: e.Item, Name: e.Name}, Written: true, Untitled: e.Name == ""}
+		it := &meeting.Item{ID: e.Item, Name: e.Name, Written: true, Untitled: e.Name == ""}
 		it.Label = e.Label
 		switch at := index(e.Item); {
 		case at < 0 && !e.Removed:

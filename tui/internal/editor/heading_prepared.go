@@ -28,8 +28,8 @@ func (b *Buffer) preparedItem(r row) (_ *meeting.Item, number string) {
 		return it, number
 	}
 	// The minutes print another number than the agenda, or none.
-	if at := strings.LastIndex(printed, it.Name); at >= 0 {
-		return it, printed[:at]
+	if number, _, found := strings.CutLast(printed, it.Name); found {
+		return it, number
 	}
 	return nil, ""
 }

@@ -159,7 +159,7 @@ func TestApply_OnlyAfterSave(t *testing.T) {
 // against the first one's event.
 func TestRun_RevalidatesAfterConflict(t *testing.T) {
 	t.Parallel()
-	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: "Eve"}}}
+	guest := meeting.GuestAdded{ID: "guest", Person: meeting.Person{Name: "Eve"}}
 	for _, c := range []struct {
 		name     string
 		first    meeting.Body

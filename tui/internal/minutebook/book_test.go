@@ -147,7 +147,7 @@ func (c *club) remove(id string) {
 }
 
 func assign(id meeting.ID, wording string) meeting.ActionGiven {
-	return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, Text: wording, Owner: "Ben Otter"}}
+	return meeting.ActionGiven{ID: id, Text: wording, Owner: "Ben Otter"}
 }
 
 func reword(id meeting.ID, wording string) meeting.ActionChanged {
@@ -199,7 +199,7 @@ func TestLibrary_GroupsOnlyEqualNames(t *testing.T) {
 
 func TestBook_MarksRescindedDecision(t *testing.T) {
 	carry := func(id meeting.ID, words string) meeting.Body {
-		return meeting.ResultStated{ID: id, Question: words, Statement: meeting.Statement{Word: meeting.WordCarried}}
+		return meeting.ResultStated{ID: id, Question: words, Word: meeting.WordCarried}
 	}
 	c := newClub(t)
 	c.found("a", "Rowing Club", "Ada Finch")

@@ -86,7 +86,7 @@ func (m *Meeting) isAfter(t time.Time) bool {
 // must have begun. If start is zero, it follows from m.
 func (m *Meeting) EstateFor(title string, start time.Time) *Estate {
 	series, b := seriesKey(title), m.Book
-	e := &Estate{Inheritance: meeting.Inheritance{Last: m.View, Start: start}, From: m, InSeries: series == m.series}
+	e := &Estate{Last: m.View, Start: start, From: m, InSeries: series == m.series}
 	for _, later := range b.Meetings[slices.Index(b.Meetings, m)+1:] {
 		if b.Name != "" && later.isHeld() && !later.isAfter(start) {
 			e.Since = append(e.Since, later.View)

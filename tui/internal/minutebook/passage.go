@@ -133,8 +133,8 @@ func (m *Meeting) collectCorrections() {
 		if a.Text != "" {
 			key := meeting.EntryKey(entrykey.Correction + "/" + strconv.Itoa(i))
 			m.Corrections = append(m.Corrections, &Passage{
-				Finding: search.Finding{Kind: search.FoundText, Name: a.Text, Entry: key},
-				Text:    name.Normalize(a.Text), In: m, Corrects: m, searchKey: name.Search(a.Text),
+				Kind: search.FoundText, Name: a.Text, Entry: key,
+				Text: name.Normalize(a.Text), In: m, Corrects: m, searchKey: name.Search(a.Text),
 			})
 		}
 	}

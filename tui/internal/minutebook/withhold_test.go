@@ -27,7 +27,7 @@ func (c *club) holdWithAgenda(items []meeting.NewItem, plan ...meeting.Body) {
 }
 
 func setLines(item meeting.ID, lines ...string) meeting.Body {
-	return meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: item, Slot: meeting.Slot{Lines: lines}}}}
+	return meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: item, Lines: lines}}}
 }
 
 func TestRevision_RemovesConfidentialAgendaLines(t *testing.T) {

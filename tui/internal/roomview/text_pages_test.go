@@ -16,7 +16,7 @@ import (
 func randomOutline(random *rand.Rand) (lines []OutlineLine) {
 	count := 0
 	for range 1 + random.IntN(12) {
-		line, length := OutlineLine{Point: Point{Level: random.IntN(3), Mark: Bullet}}, 1+random.IntN(150)
+		line, length := OutlineLine{Level: random.IntN(3), Mark: Bullet}, 1+random.IntN(150)
 		if random.IntN(3) == 0 {
 			line, length = OutlineLine{HeadingLevel: 1 + random.IntN(4)}, 1+random.IntN(10)
 		}
@@ -60,7 +60,7 @@ func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
 
 func TestPaginateText_DividesTextWithoutSpaces(t *testing.T) {
 	long, got := strings.Repeat("会议", 400), ""
-	pages := PaginateText("", []OutlineLine{{Point: Point{Text: long}}})
+	pages := PaginateText("", []OutlineLine{{Text: long}})
 	for _, page := range pages {
 		got += page.points[0].Text
 	}
@@ -80,7 +80,7 @@ func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
 		for range random.IntN(80) {
 			long += parts[random.IntN(len(parts))]
 		}
-		for _, page := range PaginateText("", []OutlineLine{{Point: Point{Text: long}}}) {
+		for _, page := range PaginateText("", []OutlineLine{{Text: long}}) {
 			got += page.points[0].Text
 		}
 		if letters(got) != letters(long) {
@@ -108,9 +108,9 @@ func TestPaginateText_RepeatsTitlesOfTable(t *testing.T) {
 func TestPaginateText_KeepsIntroductionWithNextPoint(t *testing.T) {
 	for before := range 2 * PageLines {
 		for _, words := range []int{1, 40, 110, 400} {
-			lines := slices.Repeat([]OutlineLine{{Point: Point{Text: "Một dòng."}}}, before)
+			lines := slices.Repeat([]OutlineLine{{Text: "Một dòng."}}, before)
 			for _, s := range []string{"3. Thành phần:", "Khách mời:", strings.Repeat("tên ", words)} {
-				lines = append(lines, OutlineLine{Point: Point{Text: s}})
+				lines = append(lines, OutlineLine{Text: s})
 			}
 			count := 0
 			for _, page := range PaginateText("Biên bản", lines) {
@@ -144,7 +144,7 @@ func TestBalancePages_KeepsEachPointBelowItsHeading(t *testing.T) {
 }
 
 func TestBalancePages_LeavesNoPageHalfEmpty(t *testing.T) {
-	points := func(n int) []OutlineLine { return slices.Repeat([]OutlineLine{{Point: Point{Text: "Đã xong."}}}, n) }
+	points := func(n int) []OutlineLine { return slices.Repeat([]OutlineLine{{Text: "Đã xong."}}, n) }
 	section := func(title string, n int) []OutlineLine {
 		return append([]OutlineLine{headingLine(title, 2)}, points(n)...)
 	}

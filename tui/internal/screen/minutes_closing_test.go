@@ -14,7 +14,7 @@ import (
 // the meeting has closed, it leads only to content that can still be added.
 func TestFixRequest_LeadsToMissingContent(t *testing.T) {
 	planned := &ui.Context{
-		Meeting: &meeting.Meeting{Items: []*meeting.Item{{NewItem: meeting.NewItem{Type: meeting.Scores}}}},
+		Meeting: &meeting.Meeting{Items: []*meeting.Item{{Type: meeting.Scores}}},
 	}
 	closed := &ui.Context{Meeting: &meeting.Meeting{ClosedAt: time.Unix(2, 0)}}
 	for _, k := range paper.Kinds() {

@@ -13,7 +13,7 @@ func newGuard(t *testing.T, device *workspace.Device) *secrecy.Guard {
 	t.Helper()
 	d := openDesk(newMeeting(t, meeting.ItemBegun{Item: "staff"},
 		meeting.ConfidentialitySet{Item: "staff", Confidential: true},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: secret}},
+		meeting.ActionGiven{ID: "d1", Text: secret},
 		meeting.ItemBegun{Item: "roof"}), device)
 	return &secrecy.Guard{Screens: d.Workspace, Room: d.Room, Line: noLine}
 }

@@ -133,7 +133,7 @@ func Nominated(n, present, nominees int) []meeting.Body {
 	for i := range nominees {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
 		out = append(out, meeting.Nominated{
-			Election: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(i + 1)},
+			Election: MinistryAward, ID: id, Unit: MemberID(i + 1),
 		})
 	}
 	return append(out, meeting.NominationsClosed{Election: MinistryAward})
@@ -249,7 +249,7 @@ func SixMembers() []meeting.Body {
 	rollCall.Rule.Method, rollCall.Rule.Recuse, rollCall.Rule.Marks = meeting.RollCallVote, true, 0
 	return append(Nominated(6, 6, 3), meeting.ElectionChanged{NewElection: secret},
 		meeting.ElectionAdded{NewElection: rollCall},
-		meeting.Nominated{Election: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: MemberID(1)}},
+		meeting.Nominated{Election: "t-open", ID: "y1", Unit: MemberID(1)},
 		meeting.NominationsClosed{Election: "t-open"})
 }
 
@@ -298,12 +298,10 @@ func SpeakersQueued() []meeting.Body {
 	return append(Begun(5, 5),
 		meeting.ItemBegun{Item: ItemID(3)},
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{
-				ID: "s1", Unit: MemberID(1), Speaker: "Văn phòng Bộ", Topic: "Phong trào chuyên đề", Seconds: 300,
-			},
+			ID: "s1", Unit: MemberID(1), Speaker: "Văn phòng Bộ", Topic: "Phong trào chuyên đề", Seconds: 300,
 		},
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{ID: "s2", Unit: MemberID(2), Speaker: "Vụ Tổ chức cán bộ", Seconds: 60},
+			ID: "s2", Unit: MemberID(2), Speaker: "Vụ Tổ chức cán bộ", Seconds: 60,
 		})
 }
 
@@ -313,19 +311,15 @@ func SpeakersQueued() []meeting.Body {
 func GuestQueued() []meeting.Body {
 	return append(Begun(5, 5),
 		meeting.GuestAdded{
-			Guest: meeting.Guest{
-				ID:     "g3",
-				Person: meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp"},
-			},
+			ID:     "g3",
+			Person: meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp"},
 		},
 		meeting.ItemBegun{Item: ItemID(3)},
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{
-				ID:      "s1",
-				Speaker: "đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp",
-				Topic:   "Phát biểu chỉ đạo",
-				Seconds: 300,
-			},
+			ID:      "s1",
+			Speaker: "đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp",
+			Topic:   "Phát biểu chỉ đạo",
+			Seconds: 300,
 		})
 }
 

@@ -109,22 +109,18 @@ func ScreenScenarios() []Scenario {
 				"gắn với nhiệm vụ chính trị của từng đơn vị.",
 		},
 		meeting.HeadsAnnounced{
-			Heads: meeting.Heads{
-				ID:     "h1",
-				Year:   2021,
-				Head:   meeting.Person{Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
-				Number: "05/QĐ-BTP",
-			},
+			ID:     "h1",
+			Year:   2021,
+			Head:   meeting.Person{Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
+			Number: "05/QĐ-BTP",
 		},
 		meeting.PledgeSigned{Units: []meeting.ID{MemberID(1), MemberID(2)}},
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID:    "k1",
-				By:    "Lãnh đạo Bộ Tư pháp",
-				Text:  "Nâng cao nhận thức về công tác thi đua, khen thưởng.",
-				Owner: "Các đơn vị",
-				Due:   "2021-03-31",
-			},
+			ID:    "k1",
+			By:    "Lãnh đạo Bộ Tư pháp",
+			Text:  "Nâng cao nhận thức về công tác thi đua, khen thưởng.",
+			Owner: "Các đơn vị",
+			Due:   "2021-03-31",
 		})
 
 	scored := WithScores(Begun(13, 12))
@@ -274,15 +270,13 @@ func RoomScenarios(t testing.TB) []Scenario {
 	})
 
 	heads := append(Begun(13, 12), meeting.HeadsAnnounced{
-		Heads: meeting.Heads{
-			ID:   "h1",
-			Year: 2021,
-			Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
-			Deputies: []meeting.Person{
-				{Honorific: "ông", Name: "Phan Anh Tuấn", Office: "Cục trưởng Cục Kế hoạch - Tài chính"},
-			},
-			Number: "05/QĐ-BTP",
+		ID:   "h1",
+		Year: 2021,
+		Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
+		Deputies: []meeting.Person{
+			{Honorific: "ông", Name: "Phan Anh Tuấn", Office: "Cục trưởng Cục Kế hoạch - Tài chính"},
 		},
+		Number: "05/QĐ-BTP",
 	})
 
 	sealed := append(WithRule(func(r *meeting.Rule) { r.Sealed = true }),

@@ -27,21 +27,17 @@ func ThreeYears() []meeting.Body {
 		meeting.RoundOpened{ID: "r1", Election: MinistryAward},
 		handTotals(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
 		meeting.HeadsAnnounced{
-			Heads: meeting.Heads{
-				ID:   "h1",
-				Year: 2020,
-				Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
-			},
+			ID:   "h1",
+			Year: 2020,
+			Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
 		},
 		meeting.PledgeSigned{Units: []meeting.ID{MemberID(4), MemberID(10)}},
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID:    "k1",
-				By:    "Lãnh đạo Bộ",
-				Text:  "Rà soát quy chế chấm điểm.",
-				Owner: "Thanh tra Bộ",
-				Due:   "2020-03-31",
-			},
+			ID:    "k1",
+			By:    "Lãnh đạo Bộ",
+			Text:  "Rà soát quy chế chấm điểm.",
+			Owner: "Thanh tra Bộ",
+			Due:   "2020-03-31",
 		},
 		meeting.ActionDone{Action: "k1", Done: true},
 	)
@@ -52,9 +48,7 @@ func ThreeYears() []meeting.Body {
 			Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"},
 		},
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{
-				ID: "s1", Unit: MemberID(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích",
-			},
+			ID: "s1", Unit: MemberID(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích",
 		},
 		meeting.NominationsClosed{Election: MinistryAward},
 		meeting.RoundOpened{ID: "r1", Election: MinistryAward},
@@ -87,7 +81,7 @@ func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 	for i, u := range []int{1, 2, 4, 10, 12} {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
 		bodies = append(bodies, meeting.Nominated{
-			Election: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(u)},
+			Election: MinistryAward, ID: id, Unit: MemberID(u),
 		})
 	}
 	bodies = append(append(bodies, business...), meeting.Closed{})

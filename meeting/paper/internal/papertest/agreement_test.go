@@ -66,7 +66,7 @@ func councilWithTwoAwards(t *testing.T, winners int) *papertest.Meeting {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Name: fmt.Sprintf("Tạ Văn %c", 'A'+i)}
 		h.Now(meeting.Nominated{Election: "flag", NewNominee: nominee})
 	}
-	h.Now(meeting.Nominated{Election: "merit", NewNominee: meeting.NewNominee{ID: "x", Name: "Đỗ Thị Xuyến"}},
+	h.Now(meeting.Nominated{Election: "merit", ID: "x", Name: "Đỗ Thị Xuyến"},
 		meeting.NominationsClosed{Election: "flag"}, meeting.NominationsClosed{Election: "merit"})
 	h.At(9,
 		0, meeting.RoundOpened{ID: "r", Election: "flag", With: []meeting.RoundOpened{{ID: "s", Election: "merit"}}},
@@ -153,9 +153,9 @@ func TestHandouts_NameGuestAndHead(t *testing.T) {
 func TestMinutes_CallEachOfSeveralPeopleComrade(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Officers[0].Person.Name, s.Elections[0].Name = "Vũ Văn Bo, Hà Thị Cúc", "Chiến sĩ thi đua"
-	}).Now(meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: meeting.Comrades}}).CallRoll()
-	h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Lê A"}},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Tạ Văn Quý"}},
+	}).Now(meeting.HouseStyleSet{Address: meeting.Comrades}).CallRoll()
+	h.Now(meeting.Nominated{Election: "flag", ID: "n1", Name: "Lê A"},
+		meeting.Nominated{Election: "flag", ID: "n2", Name: "Tạ Văn Quý"},
 		meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r", "11", "11", "11").Declare(9, 30, "r", "")
 	h.WantMinutes("Đồng chí Vũ Văn Bo, đồng chí Hà Thị Cúc", "đồng chí Lê A", "; đồng chí Tạ Văn Quý")
 }

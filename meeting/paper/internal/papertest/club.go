@@ -116,18 +116,16 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 		CountHands(19, 45, "m1", 9, 0, 1).
 		VoteByHands(19, 48, "m2", "That the annual fee be raised to £30", 4, 6).
 		At(19, 49, meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID: "d1", Text: "send the accounts to the bank", Owner: "Treasurer", Due: "2026-04-03",
-			},
+			ID: "d1", Text: "send the accounts to the bank", Owner: "Treasurer", Due: "2026-04-03",
 		}).
 		At(19, 50, meeting.ItemBegun{Item: "elections"},
-			meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n-k", Unit: "k"}},
+			meeting.Nominated{Election: "chair", ID: "n-k", Unit: "k"},
 			meeting.NominationsClosed{Election: "chair"}, meeting.RoundOpened{ID: "r1", Election: "chair"},
 			meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		Declare(19, 51, "r1", "")
 
 	for _, u := range []meeting.ID{"a", "b", "c", "d", "e", "f", "g"} {
-		h.At(19, 52, meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
+		h.At(19, 52, meeting.Nominated{Election: "committee", ID: "n-" + u, Unit: u})
 	}
 	h.At(19, 55, meeting.NominationsClosed{Election: "committee"}, meeting.RoundOpened{ID: "r2", Election: "committee"},
 		meeting.PapersIssued{Round: "r2", Issued: 10})
@@ -195,9 +193,7 @@ func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting 
 		At(18, 20, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}).
 		CountHands(18, 30, "m1", 5, 1, 0).
 		At(18, 31, meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03",
-			},
+			ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03",
 		}).
 		At(18, 45, meeting.ItemFinished{Item: "new"}, meeting.Closed{Draft: true})
 }

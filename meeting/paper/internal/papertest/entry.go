@@ -143,7 +143,7 @@ func (h *Meeting) WantWarning(key meeting.EntryKey, want minutes.Warning) *Meeti
 // Assign records an action.
 func (h *Meeting) Assign(id meeting.ID, text, owner string) *Meeting {
 	h.T.Helper()
-	return h.Now(meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, Text: text, Owner: owner}})
+	return h.Now(meeting.ActionGiven{ID: id, Text: text, Owner: owner})
 }
 
 // Vote records a motion and its show of hands.

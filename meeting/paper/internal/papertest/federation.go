@@ -172,8 +172,8 @@ func proofreadEnglish(h *Meeting) {
 func (h *Meeting) NominateRegions() *Meeting {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.At(8, 10, meeting.Nominated{
-			Election:   "flag",
-			NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u, By: []string{"", "Region E", "", ""}[i]},
+			Election: "flag",
+			ID:       "n-" + u, Unit: u, By: []string{"", "Region E", "", ""}[i],
 		})
 	}
 	return h.At(8, 11, meeting.NominationsClosed{Election: "flag"})
@@ -220,21 +220,17 @@ func ClosedFederation(t *testing.T) *Meeting {
 		meeting.RegistrationRuled{Registration: "q5", Struck: true, Reason: "entered late"},
 		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 			{
-				NewAction: meeting.NewAction{
-					ID: "f1", By: "the President", Text: "open a library", Owner: "Region A", Due: "2026-03-31",
-				},
+				ID: "f1", By: "the President", Text: "open a library", Owner: "Region A", Due: "2026-03-31",
 				Origin: "the Annual Conference 2025",
 			},
 			{
-				NewAction: meeting.NewAction{ID: "f2", Text: "Print a yearbook", Owner: "Region B"},
-				Origin:    "the Annual Conference 2025",
-				Done:      true,
+				ID: "f2", Text: "Print a yearbook", Owner: "Region B",
+				Origin: "the Annual Conference 2025",
+				Done:   true,
 			},
 		}},
 		meeting.PledgeGiven{
-			NewAction: meeting.NewAction{
-				ID: "p1", Text: "Meet every quarter", Owner: "all regions", Due: "2027-05-05",
-			},
+			ID: "p1", Text: "Meet every quarter", Owner: "all regions", Due: "2027-05-05",
 		})
 
 	h.At(7, 50, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present},
@@ -246,7 +242,7 @@ func ClosedFederation(t *testing.T) *Meeting {
 		At(8, 0, meeting.ItemBegun{Item: "roll"}).
 		At(8, 5, meeting.ItemBegun{Item: "past"}).
 		At(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{ID: "s1", Unit: "a", Speaker: "Region A", Topic: "its library"},
+			ID: "s1", Unit: "a", Speaker: "Region A", Topic: "its library",
 		}).
 		At(8, 11, meeting.SpeechBegun{Speech: "s1"}).
 		At(8, 15, meeting.SpeechEnded{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "it opens in June"}).
@@ -255,10 +251,10 @@ func ClosedFederation(t *testing.T) *Meeting {
 		At(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present},
 			meeting.ItemBegun{Item: "marks"}).
 		At(8, 35, meeting.ItemBegun{Item: "names"},
-			meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+			meeting.Nominated{Election: "flag", ID: "n-e", Unit: "e"},
 			meeting.NomineeRuled{Election: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).NominateRegions().
-		At(8, 40, meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}},
-			meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
+		At(8, 40, meeting.Nominated{Election: "head", ID: "n-1", Name: "Ms Ann Lee"},
+			meeting.Nominated{Election: "head", ID: "n-2", Name: "Mr Tim Day"},
 			meeting.NominationsClosed{Election: "head"}, meeting.ItemBegun{Item: "vote"})
 
 	h.EnterBallots(9, "r1", "1100", "1010", "1100", "1010", "1111").
@@ -286,19 +282,15 @@ func ClosedFederation(t *testing.T) *Meeting {
 	return h.Declare(9, 50, "r2", "").
 		At(10, 0, meeting.ItemBegun{Item: "sign"}, meeting.PledgeSigned{Units: []meeting.ID{"a", "b", "c"}}).
 		At(10, 10, meeting.ItemBegun{Item: "rest"}, meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID:    "a1",
-				By:    "Ms Jo Hill",
-				Text:  "send the yearbook to City Hall",
-				Owner: "Secretary",
-				Due:   "2026-06-01",
-			},
+			ID:    "a1",
+			By:    "Ms Jo Hill",
+			Text:  "send the yearbook to City Hall",
+			Owner: "Secretary",
+			Due:   "2026-06-01",
 		}).
 		At(10, 30, meeting.Closed{Draft: true}).
 		At(11, 0, meeting.FormallyCorrected{
-			FormalCorrection: meeting.FormalCorrection{
-				Text: "Region E was there from the start", Reason: "the list was read wrongly", By: "the Secretary",
-			},
+			Text: "Region E was there from the start", Reason: "the list was read wrongly", By: "the Secretary",
 		})
 }
 

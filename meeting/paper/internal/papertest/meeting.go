@@ -78,9 +78,7 @@ func (h *Meeting) NominateFour() *Meeting {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.At(8, 10, meeting.Nominated{
 			Election: "flag",
-			NewNominee: meeting.NewNominee{
-				ID: meeting.ID("n-" + string(u)), Unit: u, By: []string{"", "Sở E", "", ""}[i],
-			},
+			ID:       meeting.ID("n-" + string(u)), Unit: u, By: []string{"", "Sở E", "", ""}[i],
 		})
 	}
 	return h.At(8, 11, meeting.NominationsClosed{Election: "flag"})

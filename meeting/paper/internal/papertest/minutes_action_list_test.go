@@ -68,7 +68,7 @@ func TestMinutes_ActionsOfOneListHaveOneForm(t *testing.T) {
 		Reword("action/v2", "- Ben posts it.").Assign("v3", "Annual tests", "Cy").
 		WantMinutes("- Ann: Pay the rent.\n- Ben posts it.\n- Cy: Annual tests.").
 		WantWarning("action/v2", minutes.NoWarning).
-		Now(meeting.ActionChanged{NewAction: meeting.NewAction{ID: "v2", Text: "Post it", Owner: "Di"}}).
+		Now(meeting.ActionChanged{ID: "v2", Text: "Post it", Owner: "Di"}).
 		WantWarning("action/v2", minutes.RecordChanged)
 }
 

@@ -45,7 +45,7 @@ func TestMinutes_ListUnmarkedMembersOnlyInFullRecord(t *testing.T) {
 }
 
 func TestDocuments_DoNotCountClerkAsMember(t *testing.T) {
-	clerk := meeting.PersonParticipation{ID: "j", Participation: meeting.Participation{NoVote: true}}
+	clerk := meeting.PersonParticipation{ID: "j", NoVote: true}
 	h := partlyMarkedClub(t).Now(meeting.ParticipationSet{People: []meeting.PersonParticipation{clerk}},
 		meeting.UnitsMarked{Units: []meeting.ID{"j"}, Status: meeting.Excused})
 
@@ -54,7 +54,7 @@ func TestDocuments_DoNotCountClerkAsMember(t *testing.T) {
 }
 
 func TestMinutes_NameClerkWithoutVoteOnceInHead(t *testing.T) {
-	noVote := meeting.PersonParticipation{ID: "di", Participation: meeting.Participation{NoVote: true}}
+	noVote := meeting.PersonParticipation{ID: "di", NoVote: true}
 	h := papertest.NewClub(t, func(s *meeting.Setup) {
 		s.Info.Settings.Persons = true
 		clerk := meeting.Person{Name: "Di", Office: "Clerk"}

@@ -99,15 +99,15 @@ func meetingOfMarkedTexts(t *testing.T, shape meetingShape) *papertest.Meeting {
 			s.Items[1].Type = meeting.Nomination
 		}
 	}).Concise().CallRoll().Now(meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: text()},
-		meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: text(), Office: text()}}},
+		meeting.GuestAdded{ID: "guest", Person: meeting.Person{Name: text(), Office: text()}},
 		meeting.ChairTaken{Who: text()},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: text(), Topic: text()}},
+		meeting.SpeechQueued{ID: "s", Speaker: text(), Topic: text()},
 		meeting.SpeechBegun{Speech: "s"},
 	).Now(meeting.SpeechEnded{Speech: "s"}, meeting.DecisionMade{ID: "kept", Text: text()},
 		meeting.TaskGiven{ID: "task", Decision: "kept", Owner: text()},
 		meeting.DecisionMade{ID: "struck", Text: "Abc"}, meeting.DecisionStruck{Decision: "struck", Reason: text()},
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "action", Text: text(), By: text(), Owner: text()},
+			ID: "action", Text: text(), By: text(), Owner: text(),
 		})
 	holdMarkedMotions(h, text)
 	holdMarkedAward(h, text)
@@ -134,7 +134,7 @@ func holdMarkedAward(h *papertest.Meeting, text func() string) {
 	h.Now(meeting.Registered{Registrations: []meeting.NewRegistration{entry}},
 		meeting.RegistrationRuled{Registration: "entry", Struck: true, Reason: text()})
 	for _, id := range []meeting.ID{"n1", "n2", "n3", "n4", "n5"} {
-		h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: id, Name: text(), By: text()}})
+		h.Now(meeting.Nominated{Election: "flag", ID: id, Name: text(), By: text()})
 	}
 	papers := []string{"110", "110", "101", "101", "011"}
 	h.Now(meeting.NomineeRuled{Election: "flag", Nominee: "n4", Standing: meeting.Withdrawn, Reason: text()},

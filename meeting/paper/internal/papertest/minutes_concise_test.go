@@ -62,7 +62,7 @@ func TestMinutes_ConcisePutsLongListsInAnnexes(t *testing.T) {
 	for i := range minutes.MaxRowsInBody + 1 {
 		n := strconv.Itoa(i + 1)
 		h.Now(meeting.Nominated{
-			Election: "flag", NewNominee: meeting.NewNominee{ID: meeting.ID("n" + n), Name: "Phòng " + n},
+			Election: "flag", ID: meeting.ID("n" + n), Name: "Phòng " + n,
 		})
 		marks += "."
 	}
@@ -158,7 +158,7 @@ func TestMinutes_ItemTypeMovesNoActionOrTypedDecision(t *testing.T) {
 				h.Now(meeting.MinutesStyleSet{Style: style, Initial: true})
 			}
 			h.CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
-				meeting.ActionGiven{NewAction: meeting.NewAction{ID: "task", Text: "Lập dự toán"}},
+				meeting.ActionGiven{ID: "task", Text: "Lập dự toán"},
 				meeting.DecisionMade{ID: "tellers", Text: "Bầu Tổ kiểm phiếu gồm 03 người"},
 				meeting.DecisionMade{ID: "minutes", Text: "Thông qua biên bản Hội nghị"}).
 				At(8, 20, meeting.ItemBegun{Item: "rest"})
@@ -181,7 +181,7 @@ func TestMinutes_ActionsWithoutOwnerHaveNoLabelForOne(t *testing.T) {
 	h := clubAtAccounts(t)
 	for _, id := range []meeting.ID{"hall", "roof"} {
 		h.Now(meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: id, Text: "Paint the " + string(id), Due: "2026-04-03"},
+			ID: id, Text: "Paint the " + string(id), Due: "2026-04-03",
 		})
 	}
 	h.WantMinutes("- Paint the hall (due: 3 April 2026).\n- Paint the roof (due: 3 April 2026).").
@@ -200,7 +200,7 @@ func TestDocuments_CountNomineesAsTheAwardsRecipients(t *testing.T) {
 	} {
 		for _, typed := range []string{"Hoa Sen", "Phòng Tổng hợp", "Bà Rịa"} {
 			h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Elections[0].For = recipients }).CallRoll().Now(
-				meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: typed}},
+				meeting.Nominated{Election: "flag", ID: "n", Name: typed},
 				meeting.NominationsClosed{Election: "flag"})
 			h.EnterBallots(9, "r", "1", "1", "1", "1", "1").Declare(9, 30, "r", "").WantMinutes("01 " + want)
 			papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Proposal(h.M)), "cho 01 "+want+":")
@@ -229,10 +229,10 @@ func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {
 	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
 	person := meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý", Office: "Thứ trưởng"}
 	direct := func(id meeting.ID, text string) meeting.Body {
-		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: guest, Text: text}}
+		return meeting.ActionGiven{ID: id, By: guest, Text: text}
 	}
 	speech := meeting.NewSpeech{ID: "s", Speaker: guest, Topic: "Phát biểu chỉ đạo"}
-	conciseConference(t).Now(meeting.GuestAdded{Guest: meeting.Guest{ID: "leader", Person: person}}).
+	conciseConference(t).Now(meeting.GuestAdded{ID: "leader", Person: person}).
 		WantNotInMinutes("Dự và chỉ đạo").
 		At(8, 11, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s"}).
 		At(8, 15, direct("d1", "Nâng cao nhận thức"), direct("d2", "Nhân rộng điển hình."),
@@ -257,7 +257,7 @@ func TestMinutes_EmptyOpeningHasOnlyTheSecretarysWords(t *testing.T) {
 	const stock, own = "Hội nghị nghe tuyên bố lý do và giới thiệu đại biểu.", "Văn phòng giới thiệu đại biểu."
 	item := meeting.NewItem{ID: "welcome", Name: "Tuyên bố lý do, giới thiệu đại biểu", Type: meeting.Opening}
 	reworded := meeting.EntryEdit{
-		Key: "opening/welcome", EntryWording: meeting.EntryWording{Lines: []string{own}, Was: []string{stock}},
+		Key: "opening/welcome", Lines: []string{own}, Was: []string{stock},
 	}
 	papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items = append(s.Items, item) }).Concise().CallRoll().
 		At(8, 5, meeting.ItemBegun{Item: "welcome"}).
@@ -271,7 +271,7 @@ func TestUnusedPhrases_CountsThoseInResults(t *testing.T) {
 		"votes.result": "suy tôn {danh hiệu} cho {số} {loại}",
 	}}).At(8, 30, meeting.ItemBegun{Item: "vote"})
 	for _, u := range []meeting.ID{"a", "b"} {
-		h.Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
+		h.Now(meeting.Nominated{Election: "flag", ID: "n-" + u, Unit: u})
 	}
 	h.Now(meeting.NominationsClosed{Election: "flag"}).EnterBallots(9, "r", "11", "11", "11", "11", "11").
 		Declare(9, 30, "r", "").WantMinutes("Hội nghị suy tôn Cờ thi đua")

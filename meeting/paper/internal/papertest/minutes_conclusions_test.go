@@ -24,7 +24,7 @@ func TestConclusions_StaffMeetingGolden(t *testing.T) {
 			With:     "Lê Văn Bình, Trưởng phòng Kế hoạch, Sở Văn hóa, Thể thao",
 		},
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
+			ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An",
 		})
 	h.At(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{Draft: true})
 	papertest.CheckGolden(t, "persons/notice", paper.KindNamed("conclusions").Build(h.M)[0])
@@ -94,7 +94,7 @@ func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 	})
 	h.At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.Nominated{Election: "flag", ID: "n", Unit: "p2"},
 		meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r", "1", "1").Declare(9, 30, "r", "").
 		WantMinutes("Hội đồng đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
@@ -116,8 +116,8 @@ func TestProposal_ShowsRegisteredOrganisation(t *testing.T) {
 			{ID: "g2", Election: "flag", Unit: "a", Name: "Hồ Thị Giang"},
 			{ID: "g3", Election: "flag", Unit: "c", Name: "Hồ Thị Giang"},
 		}}).CallRoll()
-	h.At(8, 10, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Vũ Văn Em"}},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}},
+	h.At(8, 10, meeting.Nominated{Election: "flag", ID: "n1", Name: "Vũ Văn Em"},
+		meeting.Nominated{Election: "flag", ID: "n2", Name: "Hồ Thị Giang"},
 		meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r", "11", "11", "11", "11", "11").Declare(9, 30, "r", "")
 	// Two people are called Hồ Thị Giang, so her organisation is unknown.
@@ -161,7 +161,7 @@ func TestReading_OmitsEmptyHeadings(t *testing.T) {
 func TestConclusions_NamesCommonAssignerOnce(t *testing.T) {
 	task := func(id meeting.ID, text string) meeting.Body {
 		return meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"},
+			ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A",
 		}
 	}
 	got := papertest.DumpDocument(paper.KindNamed("conclusions").Build(papertest.NewMeeting(t).CallRoll().

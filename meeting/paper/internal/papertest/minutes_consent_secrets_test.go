@@ -53,14 +53,14 @@ func carryConsent(t *testing.T, language meeting.Language, ticked ...meeting.ID)
 
 	var ticks meeting.ProgrammeSet
 	for _, id := range ticked {
-		ticks.Items = append(ticks.Items, meeting.ItemSlot{Item: id, Slot: meeting.Slot{WithParent: true}})
+		ticks.Items = append(ticks.Items, meeting.ItemSlot{Item: id, WithParent: true})
 	}
 	row := meeting.PlanRow{Type: meeting.Moving, Offer: "To approve the consent agenda", Item: "consent"}
 	h.Now(outline, meeting.BusinessPlaced{Rows: []meeting.PlanRow{row}}, ticks).Concise()
 
 	return h.At(19, 30, fiveOfClubPresent, meeting.ItemBegun{Item: "consent"}, meeting.ResultStated{
-		ID: "all", Question: row.Offer, Motion: meeting.Motion{Row: h.M.RowOf(row)},
-		Statement: meeting.Statement{Word: meeting.WordCarried},
+		ID: "all", Question: row.Offer, Row: h.M.RowOf(row),
+		Word: meeting.WordCarried,
 	})
 }
 
@@ -69,7 +69,7 @@ func hidingOf(item meeting.ID) meeting.ConfidentialitySet {
 }
 
 func renamingOf(item meeting.ID, name string) meeting.ItemChanged {
-	return meeting.ItemChanged{NewItem: meeting.NewItem{ID: item, Name: name, Type: meeting.Other}}
+	return meeting.ItemChanged{ID: item, Name: name, Type: meeting.Other}
 }
 
 // retypePassage replaces old by now in the present text of a passage, and adds a word at its end.

@@ -50,9 +50,9 @@ func TestEnglishMinutes_AttendanceItemLeavesOutLatecomers(t *testing.T) {
 
 func TestEnglishMinutes_DoNotListReopeningAsNominee(t *testing.T) {
 	h := clubOf(t, 3).
-		Now(meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Ron Holt"}},
+		Now(meeting.Nominated{Election: "flag", ID: "n1", Name: "Ron Holt"},
 			meeting.Nominated{
-				Election: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Reopen Nominations (RON)"},
+				Election: "flag", ID: "n2", Name: "Reopen Nominations (RON)",
 			})
 	h.WantMinutes("Ron Holt").WantNotInMinutes("Reopen")
 	h.UseStyle(meeting.FullRecord).WantMinutes("Ron Holt").WantNotInMinutes("Reopen")

@@ -135,7 +135,7 @@ func TestEntries_MotionOfSeveralLines(t *testing.T) {
 func TestEntries_SpeechNoteWithMarkup(t *testing.T) {
 	speech := func(id meeting.ID, speaker, note string) []meeting.Body {
 		return []meeting.Body{
-			meeting.SpeechAdded{NewSpeech: meeting.NewSpeech{ID: id, Speaker: speaker}, Item: "accounts"},
+			meeting.SpeechAdded{ID: id, Speaker: speaker, Item: "accounts"},
 			meeting.SpeechNoted{Speech: id, Note: note, Markup: true},
 		}
 	}
@@ -149,7 +149,7 @@ func TestEntries_HeadCanBeRewordedOmittedAndMoved(t *testing.T) {
 	title := meeting.HeadingKey(meeting.HeadSection)
 	h := clubAtAccounts(t).Write(meeting.HeadSection, "Visitors: none").Reword(title, "Our minutes", "of March").
 		Move("head/attendance", accountsSection).Reword(meeting.HeadingKey(accountsSection), "IV. Money").
-		Now(meeting.GuestAdded{Guest: meeting.Guest{ID: "jo", Person: meeting.Person{Name: "Jo Hill"}}}).
+		Now(meeting.GuestAdded{ID: "jo", Person: meeting.Person{Name: "Jo Hill"}}).
 		WantMinutes("Jo Hill", "Visitors: none\n## IV. Money\nPresent")
 	if d := paper.Minutes(h.M); d.Heading != "Our minutes" || !slices.Equal(d.Subject, []string{"of March"}) {
 		t.Errorf("the title is %q, %q", d.Heading, d.Subject)
@@ -191,7 +191,7 @@ func TestEntries_ShortMinutesKeepTextWhenFormChanges(t *testing.T) {
 	papertest.WantInOrder(t, paper.KindNamed("conclusions").Build(confirmRemarks(h).M)[0],
 		"Ghi nhận cố gắng\n1. Giữ lịch")
 	h.Now(meeting.ElectionAdded{
-		NewElection: meeting.NewElection{ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule()},
+		ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule(),
 	}).
 		WantMinutes("## 4. Kết luận, giao nhiệm vụ", "Ghi nhận cố gắng", "Sau thảo luận", "# Các kết luận")
 }

@@ -23,7 +23,7 @@ func TestProposeTidying_CapitalisesNoteAndNotTopicOfSpeech(t *testing.T) {
 	} {
 		h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Locale.Language = test.language }).CallRoll()
 		h.Now(meeting.ItemBegun{Item: "talk"},
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Mai", Topic: test.topic}},
+			meeting.SpeechQueued{ID: "s", Speaker: "Mai", Topic: test.topic},
 			meeting.SpeechBegun{Speech: "s"}, meeting.SpeechNoted{Speech: "s", Note: test.note, Markup: true},
 			meeting.SpeechEnded{Speech: "s"})
 		h.Concise().WantTidied(test.want)

@@ -17,7 +17,7 @@ func TestMinutes_OrdersNoteAmongSpeeches(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	speak := func(min int, unit meeting.ID, id meeting.ID) {
 		h.At(8, min,
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Unit: unit, Speaker: h.M.Unit(unit).Name}},
+			meeting.SpeechQueued{ID: id, Unit: unit, Speaker: h.M.Unit(unit).Name},
 			meeting.SpeechBegun{Speech: id}).
 			At(8, min+2, meeting.SpeechEnded{Speech: id})
 	}
@@ -40,22 +40,22 @@ func TestMinutes_KeepsEnglishActionInPlace(t *testing.T) {
 		meeting.UnitsMarked{Units: []meeting.ID{"k", "l", "a", "b", "m"}, Status: meeting.Present}).
 		At(19, 30, meeting.ItemBegun{Item: "other"}).
 		At(19, 31, meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "d1", Text: "Book the hall", Owner: "Member A"},
+			ID: "d1", Text: "Book the hall", Owner: "Member A",
 		}).
-		At(19, 32, meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n1", Unit: "b"}},
+		At(19, 32, meeting.Nominated{Election: "chair", ID: "n1", Unit: "b"},
 			meeting.NominationsClosed{Election: "chair"}).
 		At(19, 33, meeting.RoundOpened{ID: "r1", Election: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		Declare(19, 34, "r1", "").
 		At(19, 35, meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"},
+			ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L",
 		})
 	h.WantMinutes("Any other business", "Member A: Book the hall", "### Election of Chair", "Tell the bank")
 }
 
 func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {
 	papertest.NewClub(t).At(19, 30, meeting.ItemBegun{Item: "accounts"}, meeting.ItemBegun{Item: "elections"}).
-		At(19, 35, meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
-			meeting.Nominated{Election: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
+		At(19, 35, meeting.Nominated{Election: "committee", ID: "na", Unit: "a"},
+			meeting.Nominated{Election: "committee", ID: "nb", Unit: "b"},
 			meeting.NomineeRuled{
 				Election: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away",
 			},
@@ -137,7 +137,7 @@ func TestInvitation_IgnoresChangesDuringMeeting(t *testing.T) {
 	moved := h.M.Info
 	moved.Place = "Phòng họp 2"
 	h.At(8, 6, meeting.ItemMoved{Item: "vote", Before: "talk"},
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "more", Name: "Việc đột xuất", Type: meeting.Other}},
+		meeting.ItemInserted{ID: "more", Name: "Việc đột xuất", Type: meeting.Other},
 		h.M.ChangeInfo(moved), meeting.OfficerRemoved{Officer: "chair"})
 	if after := sent(); !reflect.DeepEqual(before, after) {
 		t.Errorf("%v was sent, and is now %v", before, after)
@@ -167,7 +167,7 @@ func TestMinutes_KeepsReasonOfEachNomineeRuling(t *testing.T) {
 	ruled.Standing, ruled.Reason = meeting.Withdrawn, "nhầm"
 	h.At(8, 13, meeting.ItemBegun{Item: "rest"}, ruled)
 	h.At(8, 14, meeting.NomineeChanged{
-		Election: "flag", NewNominee: meeting.NewNominee{ID: "n-c", Unit: "c"}, Reason: "đã được tặng năm trước",
+		Election: "flag", ID: "n-c", Unit: "c", Reason: "đã được tặng năm trước",
 	})
 	h.WantMinutes("- Sở C;", "Cờ thi đua: Mở lại danh sách.",
 		"Cờ thi đua: Sở C, không đủ điều kiện (lý do: thiếu hồ sơ).",
@@ -203,7 +203,7 @@ func TestMinutes_IndependentListDropsInheritedRulings(t *testing.T) {
 	independent := h.M.Election("state").NewElection
 	independent.From = ""
 	h.At(9, 41, meeting.ElectionChanged{NewElection: independent},
-		meeting.Nominated{Election: "state", NewNominee: meeting.NewNominee{ID: "n-new", Unit: "e"}}).
+		meeting.Nominated{Election: "state", ID: "n-new", Unit: "e"}).
 		WantMinutes("Bằng khen: có 01 đơn vị được giới thiệu:", "- Sở E")
 }
 

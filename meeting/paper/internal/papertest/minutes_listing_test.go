@@ -19,7 +19,7 @@ func insertAtEnd(h *papertest.Meeting, l minutes.Listing) *papertest.Meeting {
 func electChair(h *papertest.Meeting) *papertest.Meeting {
 	h.T.Helper()
 	return h.Now(meeting.ItemBegun{Item: "elections"},
-		meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n1", Name: "Zoe Quill"}},
+		meeting.Nominated{Election: "chair", ID: "n1", Name: "Zoe Quill"},
 		meeting.NominationsClosed{Election: "chair"},
 		meeting.ResultStated{ID: "r1", Election: "chair", Winners: []meeting.ID{"n1"}})
 }
@@ -41,7 +41,7 @@ func TestListing_AgendaLacksUntitledItem(t *testing.T) {
 
 func TestListing_PresentHasSpacesToSign(t *testing.T) {
 	h := insertAtEnd(clubAtAccounts(t), minutes.PresentListing).
-		Now(meeting.GuestAdded{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Gil Guest"}}})
+		Now(meeting.GuestAdded{ID: "g1", Person: meeting.Person{Name: "Gil Guest"}})
 	tables := tablesIn(paper.Minutes(h.M))
 	table := tables[len(tables)-1]
 	last := table.Rows[len(table.Rows)-1]

@@ -37,7 +37,7 @@ func TestCongress_HasPresidium(t *testing.T) {
 
 func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 	task := func(id meeting.ID, by, text string) meeting.Body {
-		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: by, Text: text}}
+		return meeting.ActionGiven{ID: id, By: by, Text: text}
 	}
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Info.Settings.Called = "đại hội"

@@ -121,7 +121,7 @@ func TestMinutes_ItemsInOrderTaken(t *testing.T) {
 			meeting.ItemNoted{Item: "talk", Note: "hai việc:\n- việc thứ nhất;\n• việc thứ hai"}).
 		At(8, 40, meeting.ItemBegun{Item: "vote"}).
 		At(8, 50, meeting.ItemFinished{Item: "vote"}, meeting.ItemInserted{
-			NewItem: meeting.NewItem{ID: "tea", Name: "Giải lao", Type: meeting.Other}, Before: "rest",
+			ID: "tea", Name: "Giải lao", Type: meeting.Other, Before: "rest",
 		}).
 		At(8, 51, meeting.ItemSkipped{Item: "tea", Reason: "hết giờ."}).
 		At(8, 52, meeting.DecisionMade{ID: "d1", Text: "giao Sở A tổng hợp"}).
@@ -156,7 +156,7 @@ func TestMinutes_BusinessDoneWithoutItsItem(t *testing.T) {
 	papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Items = append(s.Items, meeting.NewItem{ID: "direct", Name: "Phát biểu chỉ đạo", Type: meeting.Directing},
 			meeting.NewItem{ID: "heads", Name: "Công bố Trưởng Cụm", Type: meeting.NewHeads})
-	}).CallRoll().At(8, 10, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k", Text: "Giữ kỷ luật"}}).
+	}).CallRoll().At(8, 10, meeting.ActionGiven{ID: "k", Text: "Giữ kỷ luật"}).
 		At(9, 0, meeting.Closed{Draft: true}).
 		WantMinutes("Giữ kỷ luật", "chưa tiến hành: Thảo luận; Bỏ phiếu; Việc khác; Công bố Trưởng Cụm.")
 }
@@ -173,8 +173,8 @@ func TestMinutes_ListPastedFromWord(t *testing.T) {
 	papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.ItemNoted{Item: "talk", Note: list + "\n."},
 		meeting.DecisionMade{ID: "free", Text: list},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v", Text: list, Owner: "Vụ An"}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "w", Text: "a) gửi báo cáo,"}}).
+		meeting.ActionGiven{ID: "v", Text: list, Owner: "Vụ An"},
+		meeting.ActionGiven{ID: "w", Text: "a) gửi báo cáo,"}).
 		WantMinutes(want, asTyped, "- Vụ An: Các ý kiến:\n  • Thống nhất với báo cáo\n    1. Giao",
 			"- a) gửi báo cáo.",
 			"1. "+strings.Replace(asTyped, "1. Giao", "1.1. Giao", 1)).WantNotInMinutes("\n.", "\uf0a7")
@@ -194,8 +194,8 @@ func TestMinutes_PreservesBrandNamesAndAddresses(t *testing.T) {
 		"Xem hue.gov.vn\n"
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Pledge = typed }).CallRoll().
 		At(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: typed},
-			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v", Text: "https://hue.gov.vn"}},
-			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "w", Text: "e-Office"}}).
+			meeting.ActionGiven{ID: "v", Text: "https://hue.gov.vn"},
+			meeting.ActionGiven{ID: "w", Text: "e-Office"}).
 		WantMinutes(want, "- https://hue.gov.vn\n- e-Office.\n")
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.KindNamed("pledge").Build(h.M)),
 		strings.Split(strings.TrimSpace(want), "\n")...)
@@ -204,7 +204,7 @@ func TestMinutes_PreservesBrandNamesAndAddresses(t *testing.T) {
 func TestMinutes_Speeches(t *testing.T) {
 	speech := func(id, unit meeting.ID, who, topic string) meeting.SpeechQueued {
 		return meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{ID: id, Unit: unit, Speaker: who, Topic: topic, Seconds: 60},
+			ID: id, Unit: unit, Speaker: who, Topic: topic, Seconds: 60,
 		}
 	}
 	h := papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
@@ -256,7 +256,7 @@ func TestMinutes_NominationsBeforeTheirItem(t *testing.T) {
 func TestMinutes_Actions(t *testing.T) {
 	give := func(id meeting.ID, by, text, owner, due string) meeting.ActionGiven {
 		return meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: id, By: by, Text: text, Owner: owner, Due: due},
+			ID: id, By: by, Text: text, Owner: owner, Due: due,
 		}
 	}
 	papertest.NewMeeting(t).CallRoll().At(8, 10, meeting.ItemBegun{Item: "rest"},
@@ -274,11 +274,11 @@ func TestMinutes_Actions(t *testing.T) {
 // among this meeting's own actions.
 func TestMinutes_OmitsEarlierActionsAndCommitments(t *testing.T) {
 	papertest.NewMeeting(t).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-		{NewAction: meeting.NewAction{ID: "f1", By: "Trưởng Cụm", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
-	}}, meeting.PledgeGiven{NewAction: meeting.NewAction{ID: "f2", Text: "Xây nhà"}}).
+		{ID: "f1", By: "Trưởng Cụm", Text: "Mở lớp", Origin: "Hội nghị năm 2023"},
+	}}, meeting.PledgeGiven{ID: "f2", Text: "Xây nhà"}).
 		CallRoll().At(8, 10, meeting.DecisionMade{ID: "d1", Text: "Nghỉ sớm"}).
 		WantNotInMinutes("Ý kiến chỉ đạo", "Mở lớp", "Xây nhà", "Nội dung khác").
-		At(8, 11, meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v", Text: "Giữ kỷ luật"}}).
+		At(8, 11, meeting.ActionGiven{ID: "v", Text: "Giữ kỷ luật"}).
 		WantMinutes("Ý kiến chỉ đạo:", "- Giữ kỷ luật.").WantNotInMinutes("Mở lớp", "Xây nhà")
 }
 
@@ -293,7 +293,7 @@ func TestMinutes_PledgeSigners(t *testing.T) {
 func TestMinutes_Corrections(t *testing.T) {
 	amend := func(text string) meeting.FormallyCorrected {
 		return meeting.FormallyCorrected{
-			FormalCorrection: meeting.FormalCorrection{Text: text, Reason: "ghi nhầm.", By: "Thư ký"},
+			Text: text, Reason: "ghi nhầm.", By: "Thư ký",
 		}
 	}
 	papertest.NewMeeting(t).CallRoll().At(8, 10, amend("sửa tên")).At(9, 0, meeting.Closed{Draft: true}).
@@ -306,13 +306,11 @@ func TestMinutes_Corrections(t *testing.T) {
 func TestMinutes_HeadsAnnouncedTwice(t *testing.T) {
 	heads := func(id meeting.ID, who string) meeting.HeadsAnnounced {
 		return meeting.HeadsAnnounced{
-			Heads: meeting.Heads{
-				ID:     id,
-				Year:   2025,
-				Head:   meeting.Person{Honorific: "bà", Name: who},
-				Number: "12/QĐ",
-				Date:   "ngày 01 tháng 12 năm 2024",
-			},
+			ID:     id,
+			Year:   2025,
+			Head:   meeting.Person{Honorific: "bà", Name: who},
+			Number: "12/QĐ",
+			Date:   "ngày 01 tháng 12 năm 2024",
 		}
 	}
 	papertest.NewMeeting(t).CallRoll().At(8, 10, heads("h1", "Lê A"), heads("h2", "Lê B"),
@@ -341,7 +339,7 @@ func TestMinutes_AnnouncementIsNotADecision(t *testing.T) {
 			"2. Nghỉ sớm.")
 	heads.ID = "h2"
 	papertest.NewMeeting(t).CallRoll().At(8, 10,
-		meeting.HeadsAnnouncedFirst{Heads: meeting.Heads{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê A"}}},
+		meeting.HeadsAnnouncedFirst{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê A"}},
 		meeting.HeadsAnnounced{Heads: heads}).
 		WantMinutes(
 			"1. Hội nghị nghe công bố Quyết định cử Trưởng Cụm, Phó Trưởng Cụm. (Không còn hiệu lực, đã được công bố lại.)")
@@ -419,10 +417,10 @@ func TestMinutes_MovesEarlyBusinessToItsItem(t *testing.T) {
 			meeting.NewItem{ID: "more", Name: "Chỉ đạo thêm", Type: meeting.Directing})
 	}
 	give := func(id meeting.ID, text string) meeting.ActionGiven {
-		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: "Thứ trưởng", Text: text}}
+		return meeting.ActionGiven{ID: id, By: "Thứ trưởng", Text: text}
 	}
 	h := papertest.NewMeeting(t, agenda).CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê B"}}},
+		meeting.HeadsAnnounced{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê B"}},
 		give("v1", "đổi mới"))
 	h.WantMinutes("2. Thảo luận", "Hội nghị nghe công bố việc cử bà Lê B, Sở B, làm Trưởng Cụm năm 2025.", "Đổi mới.")
 	h.At(8, 20, meeting.ItemBegun{Item: "heads"}).At(8, 30, meeting.ItemBegun{Item: "direct"}).

@@ -69,9 +69,9 @@ func openCluster(t *testing.T, presenter, lastItem string) *papertest.Meeting {
 		s.Items[3].Name, s.Items[3].Type = lastItem, meeting.TypeOfNewItem(lastItem)
 		s.Items = append([]meeting.NewItem{{ID: "tea", Name: "Đón tiếp đại biểu", Type: meeting.Other}}, s.Items...)
 	})
-	welcome := meeting.ItemSlot{Item: "tea", Slot: meeting.Slot{ProgrammeOnly: true}}
+	welcome := meeting.ItemSlot{Item: "tea", ProgrammeOnly: true}
 	return h.Concise().Now(meeting.ProgrammeSet{Items: []meeting.ItemSlot{welcome}},
-		meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Deputies: []meeting.Person{deputy}}}).
+		meeting.ClusterHeadsNamed{Deputies: []meeting.Person{deputy}}).
 		CallRoll().Now(meeting.ItemBegun{Item: "talk"})
 }
 

@@ -47,7 +47,7 @@ func NewCongress(t *testing.T, meetingNoun string) *Meeting {
 		Unit: "p6", Name: "Hồ Thị Giang", Status: meeting.Present, How: meeting.CoOpted,
 	})
 	for _, n := range []meeting.ID{"p1", "p2", "p3"} {
-		h.At(8, 30, meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n" + n, Unit: n}})
+		h.At(8, 30, meeting.Nominated{Election: "flag", ID: "n" + n, Unit: n})
 	}
 	h.At(8, 31, meeting.NominationsClosed{Election: "flag"}).
 		EnterBallots(9, "r1", "110", "110", "110", "110", "101", "011").
@@ -95,8 +95,8 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 	})
 
 	return h.At(7, 30, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{
-		NewAction: meeting.NewAction{ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng"},
-		Origin:    "Họp giao ban tháng 11",
+		ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng",
+		Origin: "Họp giao ban tháng 11",
 	}}}).
 		At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p6"}, Status: meeting.Present},
 			meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
@@ -109,16 +109,14 @@ func NewStaffMeeting(t *testing.T) *Meeting {
 		}).
 		At(8, 12,
 			meeting.SpeechQueued{
-				NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Nguyễn Thị Hạnh", Unit: "p2", Topic: "tuyển dụng"},
+				ID: "s1", Speaker: "Nguyễn Thị Hạnh", Unit: "p2", Topic: "tuyển dụng",
 			},
 			meeting.SpeechBegun{Speech: "s1"}).
 		At(8, 15, meeting.SpeechEnded{Speech: "s1"}).
 		At(8, 30, meeting.ItemBegun{Item: "concluding"},
 			meeting.DecisionMade{ID: "d1", Text: "Giữ lịch họp giao ban vào thứ Hai đầu tháng"}).
 		At(8, 31, meeting.ActionGiven{
-			NewAction: meeting.NewAction{
-				ID: "v1", Text: "trình kế hoạch tuyển dụng", Owner: "Phòng Tổ chức", Due: "2024-12-20",
-			},
+			ID: "v1", Text: "trình kế hoạch tuyển dụng", Owner: "Phòng Tổ chức", Due: "2024-12-20",
 		})
 }
 

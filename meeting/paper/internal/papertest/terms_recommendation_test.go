@@ -21,7 +21,7 @@ func recommendedLifeMember(t *testing.T, verb string, counted bool) *papertest.M
 		s.Elections[0].Name, s.Elections[0].Rule = "Life membership", meeting.MotionRule()
 	}).At(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: "vote"}, meeting.VerbChosen{Election: "flag", Verb: verb},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.Nominated{Election: "flag", ID: "n", Unit: "p2"},
 		meeting.NominationsClosed{Election: "flag"})
 	if !counted {
 		return h.At(8, 5, meeting.ResultStated{ID: "r", Election: "flag", Winners: []meeting.ID{"n"}})

@@ -31,7 +31,7 @@ func TestTellersReport_ExplainsNewCandidateAndShowOfHands(t *testing.T) {
 				h.Concise()
 			}
 			h.At(9, 40, meeting.NominationsReopened{Election: "flag"},
-				meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+				meeting.Nominated{Election: "flag", ID: "n-e", Unit: "e"},
 				meeting.NominationsClosed{Election: "flag"})
 			lost := tally.Votes{Disagree: 5}
 			h.At(9, 45, meeting.RoundOpened{ID: "r2", Election: "flag"}.By(h.M, meeting.ShowOfHands),

@@ -157,9 +157,9 @@ func TestMinutes_ElectionOfHeads(t *testing.T) {
 		deputy.ID, deputy.Name, deputy.Office = "deputy", "Người giúp việc", meeting.DeputyOffice
 		s.Elections = []meeting.NewElection{head, deputy}
 	}).CallRoll().At(8, 10, meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: "ông Vũ F", By: "Sở A"}},
+		meeting.Nominated{Election: "flag", ID: "n", Name: "ông Vũ F", By: "Sở A"},
 		meeting.NominationsClosed{Election: "flag"},
-		meeting.Nominated{Election: "deputy", NewNominee: meeting.NewNominee{ID: "o", Name: "bà Vũ G"}},
+		meeting.Nominated{Election: "deputy", ID: "o", Name: "bà Vũ G"},
 		meeting.NominationsClosed{Election: "deputy"})
 	h.EnterBallots(9, "r", "1", "1", "1", "0", ".").Declare(9, 30, "r", "").
 		WantMinutes("### Bỏ phiếu kín bầu Người đứng đầu", "có 01 cá nhân được giới thiệu",

@@ -16,7 +16,7 @@ func soleCandidateElection(t *testing.T, papers ...string) *papertest.Meeting {
 		s.Elections[0].Name, s.Elections[0].Office = "Bí thư", meeting.DeputyOffice
 		s.Elections[0].Rule.Quota, s.Elections[0].Rule.Marks = 1, 1
 	})
-	nomination := meeting.Nominated{Election: "flag", NewNominee: meeting.NewNominee{ID: "na", Name: "Lê Thị Na"}}
+	nomination := meeting.Nominated{Election: "flag", ID: "na", Name: "Lê Thị Na"}
 
 	return h.Concise().CallRoll().
 		At(8, 10, meeting.ItemBegun{Item: "vote"}, nomination, meeting.NominationsClosed{Election: "flag"}).

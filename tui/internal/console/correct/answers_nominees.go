@@ -85,7 +85,7 @@ func (a *answers) addNominee(t *meeting.Election, id meeting.ID) (name string) {
 func otherNomineePicker(past *ui.Context, t *meeting.Election, n *meeting.Nominee) dialog.Dialog {
 	change := func(member meeting.ID, name string) meeting.Body {
 		return meeting.NomineeChanged{
-			Election: t.ID, NewNominee: meeting.NewNominee{ID: n.ID, Unit: member, Name: name, By: n.By},
+			Election: t.ID, ID: n.ID, Unit: member, Name: name, By: n.By,
 		}
 	}
 	var options []dialog.Option

@@ -26,7 +26,7 @@ func loadRecord(t *testing.T, file string) *meeting.Meeting {
 		t.Fatal(err)
 	}
 	var events []meeting.Event
-	for _, line := range bytes.Split(bytes.TrimSuffix(raw, []byte("\n")), []byte("\n")) {
+	for line := range bytes.SplitSeq(bytes.TrimSuffix(raw, []byte("\n")), []byte("\n")) {
 		e, err := meeting.DecodeEvent(line)
 		if err != nil {
 			t.Fatal(err)
@@ -56,7 +56,7 @@ func TestDescribeAllEvents_EveryEventType(t *testing.T) {
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			fmt.Fprintf(&out, "%s, %s\n", strings.TrimSuffix(filepath.Base(file), ".jsonl"), lang)
 			c := &ui.Context{
-				Frame:   widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang},
+				W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang,
 				Meeting: m,
 			}
 			for _, s := range describeAllEvents(c) {
@@ -118,7 +118,7 @@ func TestDescribeLatest_HidesRewordedActionFromRoom(t *testing.T) {
 	for _, b := range []meeting.Body{
 		meeting.Created{Setup: setup},
 		meeting.ItemBegun{Item: "i1"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "zqx"}},
+		meeting.ActionGiven{ID: "a1", Text: "zqx"},
 		meeting.MinutesEdited{Entries: []meeting.EntryEdit{reworded}},
 	} {
 		step, err := m.Validate(b, at, at, meeting.SecretarySeat)
@@ -130,7 +130,7 @@ func TestDescribeLatest_HidesRewordedActionFromRoom(t *testing.T) {
 		}
 	}
 	for _, visible := range []bool{false, true} {
-		c := &ui.Context{Frame: widget.Frame{Lang: lang.English}, Meeting: m}
+		c := &ui.Context{Lang: lang.English, Meeting: m}
 		c.VisibleToRoom = visible
 		if got := DescribeLatest(c); strings.Contains(got, "zqx") == visible {
 			t.Errorf("VisibleToRoom = %t: got %q", visible, got)

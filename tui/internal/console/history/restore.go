@@ -86,7 +86,7 @@ func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, upToEvent uin
 			return v
 		}
 	}
-	return meeting.Version{EntryEdit: meeting.EntryEdit{Key: key}}
+	return meeting.Version{Key: key}
 }
 
 // minutesVersionLines returns the text of v, a saved version of a passage of

@@ -14,7 +14,6 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
 
@@ -28,7 +27,7 @@ type machine struct {
 
 func (x *machine) context() *ui.Context {
 	return &ui.Context{
-		Frame:   widget.Frame{W: 120, H: 40, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang.English},
+		W: 120, H: 40, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang.English,
 		Meeting: x.m, Machine: x.name, Now: x.m.Head().At.Add(time.Minute),
 	}
 }

@@ -33,7 +33,7 @@ func page(c *ui.Context, language meeting.Language, start time.Time, isWriteUp b
 	s.Info.Receiver = nil
 	s.Info = s.Info.WithOpenAgendaTerms()
 	bodies := meeting.NewMeetingEvents(s, meeting.ConciseMinutes,
-		meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Masthead: meeting.PlainMasthead}},
+		meeting.HouseStyleSet{Masthead: meeting.PlainMasthead},
 		meeting.AgendaLeftOpen{Item: item, AsTyped: true})
 	if isWriteUp {
 		bodies = append(bodies, meeting.EventToMarkEnteredAfterMeeting(s.Info))

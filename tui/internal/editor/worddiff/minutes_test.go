@@ -97,7 +97,7 @@ func (x *minutes) retype(old string, lines ...string) {
 		for _, e := range s.Entries {
 			if i := slices.Index(e.Lines, old); i >= 0 {
 				x.apply([]worddiff.Edit{{
-					Place: worddiff.Place{Section: s.ID, Key: e.Key, Line: i}, Old: old,
+					Section: s.ID, Key: e.Key, Line: i, Old: old,
 					New: lines,
 				}})
 				return

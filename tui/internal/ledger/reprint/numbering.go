@@ -73,8 +73,10 @@ func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
 		if !t.Rule.Method.Secret() || len(lines) == 0 {
 			continue
 		}
-		v := uncountedVote{id: t.ID, key: electionKey(m, t), subject: t.Name, final: final}
-		v.Names = meeting.Names(lines)
+		v := uncountedVote{
+			id: t.ID, key: electionKey(m, t), subject: t.Name, final: final,
+			Names: meeting.Names(lines),
+		}
 		sheet := m.SheetOf(t)
 		for i, other := range sheet {
 			otherLines, otherFinal := nextLines(m, other)

@@ -219,7 +219,7 @@ func (d *Draft) insert(i int, entries ...meeting.Entry) {
 // newEntry returns an entry that the secretary adds.
 func (d *Draft) newEntry(b meeting.Body, seq uint64, at time.Time) meeting.Entry {
 	e := meeting.Event{Seq: min(seq, d.m.Head().Seq), Occurred: at, Seat: d.seat}
-	return meeting.Entry{Step: meeting.Step{Event: e, Body: b}}
+	return meeting.Entry{Event: e, Body: b}
 }
 
 // remove removes entry i. If no other entry has its number, any time given for it goes too.

@@ -29,12 +29,12 @@ func newRecord(t *testing.T, bodies ...meeting.Body) record {
 	}
 	info.Settings.Persons = true
 	r := record{&meeting.Meeting{}, t}
-	r.add(meeting.Created{Setup: meeting.Setup{
+	r.add(meeting.Created{
 		Info: info, Items: []meeting.NewItem{{ID: "i1", Name: "Business", Type: meeting.Discussion, Minutes: 5}},
 		Units: []meeting.NewUnit{
 			{ID: "ann", Name: "Ann Ash"}, {ID: "bob", Name: "Bob Birch"}, {ID: "cy", Name: "Cy Cedar"},
 		},
-	}}, meeting.ItemBegun{Item: "i1"}, present("ann", "bob"))
+	}, meeting.ItemBegun{Item: "i1"}, present("ann", "bob"))
 	r.add(bodies...)
 	return r
 }
@@ -83,7 +83,7 @@ func guest(called, office string) meeting.Guest {
 }
 
 func speech(id, member meeting.ID, speaker string) meeting.Body {
-	return meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Unit: member, Speaker: speaker}}
+	return meeting.SpeechQueued{ID: id, Unit: member, Speaker: speaker}
 }
 
 func hands(inFavour, against int) meeting.Body {
@@ -147,7 +147,7 @@ func TestEnter_CorrectsLaterCopiesOfTheDetails(t *testing.T) {
 }
 
 func TestEnter_RenamesOnlyCopiesOfTheSamePerson(t *testing.T) {
-	member := meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: "ann", Name: "Anna Ash"}}
+	member := meeting.UnitChanged{ID: "ann", Name: "Anna Ash"}
 	for title, c := range map[string]struct {
 		guest  string
 		change meeting.Body
@@ -261,8 +261,8 @@ func TestRespell_CorrectsManyNamesAtOnce(t *testing.T) {
 func TestRespell_RenamesEachCopyOnce(t *testing.T) {
 	action := meeting.NewAction{ID: "a1", Text: "Paint", Owner: "Le An and Le Anh"}
 	r := newRecord(t, meeting.ActionGiven{NewAction: action},
-		meeting.GuestAdded{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Le An"}}},
-		meeting.GuestAdded{Guest: meeting.Guest{ID: "g2", Person: meeting.Person{Name: "Le Anh"}}})
+		meeting.GuestAdded{ID: "g1", Person: meeting.Person{Name: "Le An"}},
+		meeting.GuestAdded{ID: "g2", Person: meeting.Person{Name: "Le Anh"}})
 
 	d := revise.New(r.Meeting, "")
 	d.Respell(func(name string) string { return strings.Replace(name, "Le An", "Le Anh", 1) })
@@ -284,8 +284,8 @@ func TestRename_KeepsNameThatAnotherPersonGaveUp(t *testing.T) {
 		meeting.GuestAdded{Guest: guest("g1", "Le An", "Clerk")},
 		meeting.GuestAdded{Guest: guest("g2", "Le An", "Auditor")},
 		meeting.GuestAdded{Guest: guest("g3", "Le Anh", "Mayor")},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Paint", Owner: "Le Anh, Mayor"}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a2", Text: "Mow", Owner: "Le An, Clerk"}})
+		meeting.ActionGiven{ID: "a1", Text: "Paint", Owner: "Le Anh, Mayor"},
+		meeting.ActionGiven{ID: "a2", Text: "Mow", Owner: "Le An, Clerk"})
 	before := revise.NamesOf(r.Meeting)
 	r.add(meeting.GuestChanged{Guest: guest("g3", "Le Oanh", "Mayor")},
 		meeting.GuestChanged{Guest: guest("g1", "Le Anh", "Clerk")})

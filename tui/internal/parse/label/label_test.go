@@ -95,7 +95,7 @@ func committee(language meeting.Language, names ...string) *meeting.Meeting {
 	m := &meeting.Meeting{}
 	m.Info.Locale, m.Info.Settings.Persons = meeting.LocaleAt(language, meetingDay), true
 	for _, name := range names {
-		m.Units = append(m.Units, &meeting.Unit{NewUnit: meeting.NewUnit{Name: name}})
+		m.Units = append(m.Units, &meeting.Unit{Name: name})
 	}
 	return m
 }

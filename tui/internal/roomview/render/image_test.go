@@ -457,7 +457,7 @@ func TestLayOutImage_CountKeepsOneColumnInPlace(t *testing.T) {
 }
 
 func TestLayOutImage_PagesOfOneTextShareOneSize(t *testing.T) {
-	capitals := roomview.OutlineLine{Point: roomview.Point{Text: strings.Repeat("HOÀN THÀNH NHIỆM VỤ ", 40)}}
+	capitals := roomview.OutlineLine{Text: strings.Repeat("HOÀN THÀNH NHIỆM VỤ ", 40)}
 	for seed := range uint64(10) {
 		prose := randomText(rand.New(rand.NewPCG(seed, 0)))
 		lines := slices.Concat(prose, tableText(12), []roomview.OutlineLine{capitals})

@@ -16,7 +16,7 @@ import (
 func randomText(random *rand.Rand) (lines []roomview.OutlineLine) {
 	count := 0
 	for range 1 + random.IntN(12) {
-		line := roomview.OutlineLine{Point: roomview.Point{Level: random.IntN(3), Mark: roomview.Bullet}}
+		line := roomview.OutlineLine{Level: random.IntN(3), Mark: roomview.Bullet}
 		length := 1 + random.IntN(150)
 		if random.IntN(3) == 0 {
 			line, length = roomview.OutlineLine{HeadingLevel: 1 + random.IntN(4)}, 1+random.IntN(10)

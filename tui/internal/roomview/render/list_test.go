@@ -97,7 +97,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 				t.Fatalf("%s turns pages for %d short names", p.State, count)
 			}
 			for _, phrase := range append(slices.Clone(want), strings.ReplaceAll(p.Heading, "\u00a0", " ")) {
-				for _, word := range strings.Fields(phrase) {
+				for word := range strings.FieldsSeq(phrase) {
 					if !paged && !strings.Contains(readable, word) {
 						t.Fatalf("%s lacks %q:\n%s", p.State, phrase, strings.Join(render.Draw(f, p, 0), "\n"))
 					}

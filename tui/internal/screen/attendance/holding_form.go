@@ -46,7 +46,7 @@ func proxyOrPostalVoteForm(
 		}
 		return record, err
 	}
-	onePerson := proxyOrPostalAnswers{Holding: meeting.Holding{People: 1}}
+	onePerson := proxyOrPostalAnswers{People: 1}
 	return ui.QuestionForm(c.Explain, c.T(text.HoldingAdd), questions, onePerson, submit)
 }
 

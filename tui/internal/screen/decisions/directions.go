@@ -124,7 +124,7 @@ func directionPayloads(c *ui.Context, lines []string) []meeting.Body {
 		n := meeting.NewAction{ID: c.NewID(), By: by, Text: line}
 		bodies = append(bodies, meeting.ActionGiven{NewAction: n})
 		if read := editor.ReviseAction(c.Meeting, meeting.Fact{Text: line}, ""); read.Owner+read.Due != "" {
-			edit := meeting.EntryEdit{Key: meeting.ActionKey(n.ID), EntryWording: meeting.EntryWording{Fact: read}}
+			edit := meeting.EntryEdit{Key: meeting.ActionKey(n.ID), Fact: read}
 			details.Entries = append(details.Entries, edit)
 		}
 	}

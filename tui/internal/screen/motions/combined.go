@@ -61,7 +61,7 @@ func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 func motionsFromLines(typed string, rule meeting.Rule) (motions []*meeting.Submission) {
 	for _, question := range ui.NonBlankLines(typed) {
 		motions = append(motions, &meeting.Submission{
-			Question: question, Rule: rule, Motion: meeting.Motion{About: meeting.MatterOf(question)},
+			Question: question, Rule: rule, About: meeting.MatterOf(question),
 		})
 	}
 	return motions

@@ -81,7 +81,7 @@ func motionFromEvent(b meeting.RoundOpened) motionInput {
 func (x motionInput) submittedEvent(item *meeting.Item) meeting.MotionSubmitted {
 	b := x.openedEvent()
 	return meeting.MotionSubmitted{
-		Item: item.ID, Submission: meeting.Submission{ID: b.ID, Question: b.Question, Rule: x.rule, Motion: b.Motion},
+		Item: item.ID, ID: b.ID, Question: b.Question, Rule: x.rule, Motion: b.Motion,
 	}
 }
 

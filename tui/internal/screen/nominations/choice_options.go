@@ -35,7 +35,7 @@ func eventsToAddOptions(c *ui.Context, choice meeting.ID, options []string) []me
 
 // editOptionsAction returns the action that opens the [OptionsForm] of the choice t.
 func editOptionsAction(c *ui.Context, t *meeting.Election) ui.Action {
-	var probe meeting.Body = meeting.Nominated{Election: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
+	var probe meeting.Body = meeting.Nominated{Election: t.ID, ID: "probe", Name: "?"}
 	if t.Closed && !c.IsPast {
 		probe = Reopening(t)
 	}

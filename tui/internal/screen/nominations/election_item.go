@@ -27,7 +27,7 @@ func AddAction(c *ui.Context) ui.Action { return AddAndDecideAction(c, nil) }
 // opens resultForm, unless that is nil.
 func AddAndDecideAction(c *ui.Context, resultForm func(*ui.Context, *meeting.Election) dialog.Dialog) ui.Action {
 	m, it := c.Meeting, c.Meeting.RunningItem()
-	probe := meeting.ElectionAdded{NewElection: meeting.NewElection{ID: "probe", Name: "?", Rule: meeting.MotionRule()}}
+	probe := meeting.ElectionAdded{ID: "probe", Name: "?", Rule: meeting.MotionRule()}
 	action := ui.DialogAction([]string{ui.ElectionKey}, text.ElectionAdd, c.CheckFunc(probe), func() dialog.Dialog {
 		if it == nil || m.ItemHas(it, meeting.Nomination) || m.ItemHas(it, meeting.Tellers) {
 			return electionForm(c, nil)

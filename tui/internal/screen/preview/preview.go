@@ -24,7 +24,7 @@ type sheet struct {
 }
 
 func newSheet(f widget.Frame, m *meeting.Meeting, title string) *sheet {
-	return &sheet{Frame: f.ForMeeting(m), Preview: widget.Preview{Title: name.Normalize(title)}}
+	return &sheet{Frame: f.ForMeeting(m), Title: name.Normalize(title)}
 }
 
 // add adds a line, wrapped in full.

@@ -46,7 +46,7 @@ func OrZero[T any](p *T) T {
 // NonBlankLines splits s into trimmed lines and drops the empty ones.
 func NonBlankLines(s string) []string {
 	var out []string
-	for _, line := range strings.Split(s, "\n") {
+	for line := range strings.SplitSeq(s, "\n") {
 		if trimmed := strings.TrimSpace(line); trimmed != "" {
 			out = append(out, trimmed)
 		}

@@ -19,7 +19,7 @@ import (
 // the tie. The action is offered instead of the one that declares the result.
 func recordDrawnLotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.Action {
 	draw := *r.PendingDraw(v)
-	probe := meeting.LotDrawn{Round: r.ID, Lot: ballot.Lot{Draw: draw, Drawn: draw.Among[0]}, By: "?", Witnesses: "?"}
+	probe := meeting.LotDrawn{Round: r.ID, Draw: draw, Drawn: draw.Among[0], By: "?", Witnesses: "?"}
 	return ui.DialogAction([]string{"enter"}, text.LotRecord, c.CheckFunc(probe), func() dialog.Dialog {
 		hints := []string{c.T(r.DescribeEffectOfDrawingLots(draw)), c.T(text.LotHint)}
 		if isProvisional(r, v) {
@@ -53,7 +53,7 @@ func drawnLotForm(c *ui.Context, r *meeting.Round, draw ballot.Draw, hint string
 	}
 	title := c.T(text.LotDue, text.PlainTextOnOneLine(r.Subject))
 	questions := []ui.Question[meeting.LotDrawn]{drawn, by, witnesses}
-	return ui.EventForm(c, title, questions, meeting.LotDrawn{Round: r.ID, Lot: ballot.Lot{Draw: draw}}, payload)
+	return ui.EventForm(c, title, questions, meeting.LotDrawn{Round: r.ID, Draw: draw}, payload)
 }
 
 // awaitsDrawingOfLots reports whether the count of the open vote r has stopped

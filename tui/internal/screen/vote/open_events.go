@@ -149,10 +149,11 @@ func (a startAnswers) writtenVoteEvents(c *ui.Context) ([]meeting.Body, error) {
 	if absent := q.Members - q.Present; written < 0 || written > absent {
 		return nil, &meeting.Refusal{Why: text.ErrWritten, Details: []any{written, absent}}
 	}
-	return []meeting.Body{meeting.HoldingGiven{With: true, Holding: meeting.Holding{
-		ID: c.NewID(), Route: meeting.ByPost, Round: a.round,
+	return []meeting.Body{meeting.HoldingGiven{
+		With: true,
+		ID:   c.NewID(), Route: meeting.ByPost, Round: a.round,
 		People: meeting.People(written), Votes: meeting.Votes(written),
-	}}}, nil
+	}}, nil
 }
 
 // recordWithPapersIssued returns the request that records opening and the ballot papers issued.

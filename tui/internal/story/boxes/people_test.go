@@ -183,7 +183,7 @@ func TestMarkAll_AsksIfOnlyAbsenteesRemain(t *testing.T) {
 func TestAttendanceLine_FindsAliasAndAbbreviation(t *testing.T) {
 	t.Parallel()
 	h := newSitting(t, "club", debateItem)
-	h.Record(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: h.M.Units[3].ID, Name: "Ivy Stone (IST)"}})
+	h.Record(meeting.UnitChanged{ID: h.M.Units[3].ID, Name: "Ivy Stone (IST)"})
 
 	for line, m := range map[string]*meeting.Meeting{
 		"Apologies: IST": h.M, "Apologies: Cllr Marsh, Ivy Stone": h.M,

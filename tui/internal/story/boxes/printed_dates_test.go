@@ -68,7 +68,7 @@ func TestDueDate_ReadsWhatMinutesPrint(t *testing.T) {
 	t.Parallel()
 	inEveryEdition(t, []string{"2021-02-03", "2021-09-30"}, func(t *testing.T, e edition, want string) {
 		h := e.sitting(t)
-		h.Record(meeting.ActionGiven{NewAction: meeting.NewAction{ID: "action", Text: "Xyz", Due: want}})
+		h.Record(meeting.ActionGiven{ID: "action", Text: "Xyz", Due: want})
 		typed := h.printed(duePattern)
 
 		s := e.sitting(t).open().Choose(text.ActionAdd).Press("Xyz").Answer(text.ActionDue, typed).Press("f4")

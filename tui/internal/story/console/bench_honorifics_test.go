@@ -23,7 +23,7 @@ func BenchmarkKeyWithoutHonorifics(b *testing.B) {
 	})
 	for name, address := range map[string]meeting.FormOfAddress{"baseline": meeting.Comrades, "asking": meeting.Civil} {
 		b.Run(name, func(b *testing.B) {
-			style := meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: address}}
+			style := meeting.HouseStyleSet{Address: address}
 			d, now := storeUnchecked(b, append(bodies[:2:2], style, meeting.Closed{Draft: true}))
 			s := &story.Story{T: b, Backend: d, Clock: now}
 			s.Restart()

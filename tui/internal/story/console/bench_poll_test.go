@@ -15,7 +15,7 @@ import (
 // one vote each and in a poll by shares. One operation is one key, with its frame.
 func BenchmarkKeyInPoll(b *testing.B) {
 	const members = 5000
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	arrived := meeting.UnitsMarked{Status: meeting.Present}
 	for i := 1; i <= members; i++ {
 		stake := meeting.Stake(1000*i) * meeting.WholeStake

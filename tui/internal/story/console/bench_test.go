@@ -40,8 +40,8 @@ func largeCongress(n, events int) []meeting.Body {
 	out = append(out, meeting.ItemBegun{Item: story.ItemID(4)})
 	for i := range 13 {
 		out = append(out, meeting.Nominated{
-			Election:   story.MinistryAward,
-			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.MemberID(i + 1)},
+			Election: story.MinistryAward,
+			ID:       meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.MemberID(i + 1),
 		})
 	}
 	out = append(out, meeting.NominationsClosed{Election: story.MinistryAward})
@@ -128,9 +128,9 @@ func BenchmarkKey(b *testing.B) {
 func BenchmarkKeyWithWeights(b *testing.B) {
 	const members, proxies = 5000, 500
 	plain := largeCongress(members, members+20)[:2] // the set-up and the first item
-	weighting := meeting.VotesWeighted{Weighting: meeting.Weighting{
+	weighting := meeting.VotesWeighted{
 		Measure: meeting.Shares, Total: 20_000_000_000 * meeting.WholeStake, QuorumInVotes: true,
-	}}
+	}
 	arrived := meeting.UnitsMarked{Status: meeting.Present}
 	plain = append(plain, meeting.QuorumBasisSet{Basis: meeting.WithProxies})
 	for i := 1; i <= members; i++ {
@@ -141,10 +141,10 @@ func BenchmarkKeyWithWeights(b *testing.B) {
 			arrived.Units = append(arrived.Units, id)
 			continue
 		}
-		plain = append(plain, meeting.HoldingGiven{Holding: meeting.Holding{
+		plain = append(plain, meeting.HoldingGiven{
 			ID: "for-" + id, Route: meeting.ByProxy, Principal: meeting.Party{Unit: id}, People: 1, Votes: 1,
 			Holder: meeting.Party{Unit: story.MemberID(i + proxies)},
-		}})
+		})
 	}
 	plain = append(plain, arrived, meeting.ItemBegun{Item: story.ItemID(2)})
 	for _, at := range []struct {

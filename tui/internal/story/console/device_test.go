@@ -83,7 +83,7 @@ func TestDevice_ChangesOnlyItsOwnData(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		d, now := story.NewBackend(), &story.Clock{}
 		d.Record(t, story.MeetingID, now, append(story.Counting(5, 5, 3, "aa-", "a--"),
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
+			meeting.SpeechQueued{ID: "s1", Speaker: "Thanh tra"},
 			meeting.SpeechBegun{Speech: "s1"})...)
 		before, saved := len(d.Records[story.MeetingID]), maps.Clone(d.Drafts)
 		seat := rapid.SampledFrom([]string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat}).Draw(rt, "seat")

@@ -134,7 +134,7 @@ func TestRoomView_ArrowsLeadToNothingHidden(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
 	for screen := range ui.MinutesScreen {
 		s.Show(screen)
-		for _, arrow := range strings.Fields("left left left right") {
+		for arrow := range strings.FieldsSeq("left left left right") {
 			content := strings.Split(s.Press(arrow).Strip(), "\n")[1]
 			s.Assert(!strings.Contains(content, "F9"), "%s leads out of sight from screen %d", arrow, screen+1)
 		}

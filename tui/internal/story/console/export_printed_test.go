@@ -57,11 +57,11 @@ func TestDocuments_HaveNoRawMarkupAndAPlaceToSign(t *testing.T) {
 		s.Paste(strings.ReplaceAll(typed, "%", words))
 		id := s.Press("esc").Backend.Order[0]
 		s.Backend.Record(t, id, s.Clock,
-			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: words, Owner: "Alma"}},
-			meeting.ActionGiven{NewAction: meeting.NewAction{
+			meeting.ActionGiven{ID: "a", Text: words, Owner: "Alma"},
+			meeting.ActionGiven{
 				ID: "b", Text: words + ":\n- *one*",
 				By: "Boris",
-			}},
+			},
 			meeting.DecisionMade{ID: "d", Text: words}, meeting.Closed{})
 		checkDocuments(t, s.Backend.Replay(t, id))
 		ids := ""

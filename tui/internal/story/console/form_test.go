@@ -19,9 +19,9 @@ func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
 	want := styled[:strings.Index(styled, "x")]
 	found := false
 	for _, l := range s.LinesAtSize(80, 45) {
-		if i := strings.Index(l, "Lưu: VT"); i >= 0 {
+		if before, _, ok := strings.Cut(l, "Lưu: VT"); ok {
 			found = true
-			if !strings.HasSuffix(l[:i], want) {
+			if !strings.HasSuffix(before, want) {
 				t.Errorf("the line is %q", l)
 			}
 		}
@@ -107,9 +107,7 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 	} {
 		s := story.Open(t,
 			append(story.Begun(5, 5), meeting.OfficerAdded{
-				Officer: meeting.Officer{
-					ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
-				},
+				ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
 			}))
 		s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab")
 		s.Type(typed)

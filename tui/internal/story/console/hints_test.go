@@ -104,7 +104,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 					message = strings.ReplaceAll(message, " + ", " + "+text.KeyThen[l]+" Enter ")
 				}
 				s.Assert(showsText(s, message), "it does not say %q", message)
-				for _, key := range strings.Fields(h.press) {
+				for key := range strings.FieldsSeq(h.press) {
 					named := strings.Contains(message+s.KeyHints(), s.App.Controls().KeyName(key))
 					if n, err := strconv.Atoi(key); err == nil {
 						named = named || strings.Contains(message, ui.ScreenNames[n-1][l])

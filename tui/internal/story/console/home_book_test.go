@@ -264,7 +264,7 @@ func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
 	c.Press("+", "board", "enter", "f4", "Chess Club", "ctrl+s")
 	safety := meeting.NewItem{ID: "safety", Name: "Safety", Type: meeting.Other}
 	c.change(0, meeting.ItemInserted{NewItem: safety, Planned: true}, meeting.ItemBegun{Item: "safety"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "k1", Text: "Order clocks"}}, meeting.Closed{})
+		meeting.ActionGiven{ID: "k1", Text: "Order clocks"}, meeting.Closed{})
 	c.Wait(3600)
 	c.Press("+", "board", "enter", "f4", "ctrl+s").Want("Safety")
 	c.Press("f4")

@@ -144,7 +144,7 @@ func TestSearch_FindsItemsAndText(t *testing.T) {
 	} {
 		key := meeting.TypedTextKey("t" + section.AgendaItemID())
 		texts.Entries = append(texts.Entries,
-			meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Lines: []string{line}}})
+			meeting.EntryEdit{Key: key, Lines: []string{line}})
 		texts.Orders = append(texts.Orders, meeting.SectionOrder{Section: section, Keys: []meeting.EntryKey{key}})
 	}
 	bodies := append(story.Begun(5, 5), texts, meeting.ItemNoted{Item: story.ItemID(2), Note: "Hedges were cut"})
@@ -176,7 +176,7 @@ func longPassage() meeting.MinutesEdited {
 		lines = append(lines, fmt.Sprintf("Plot p%03d was inspected.", i))
 	}
 	return meeting.MinutesEdited{
-		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+		Entries: []meeting.EntryEdit{{Key: key, Lines: lines}},
 		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(story.ItemID(2)), Keys: []meeting.EntryKey{key}}},
 	}
 }

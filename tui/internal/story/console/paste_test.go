@@ -34,9 +34,9 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 // that Space asks about the usual sentence, and Ctrl+E then opens it in a form.
 func atApproval(t *testing.T) *story.Story {
 	t.Helper()
-	return storytest.InCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
+	return storytest.InCommittee(t, meeting.ItemChanged{
 		ID: story.ItemID(1), Name: "Minutes of the last meeting", Type: meeting.LastTime,
-	}})
+	})
 }
 
 func TestPaste_ReplacesSelectedNote(t *testing.T) {

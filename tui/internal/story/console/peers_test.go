@@ -460,7 +460,7 @@ func TestPeers_MergeNotesOnOneSpeech(t *testing.T) {
 	for _, deaf := range []bool{false, true} {
 		machines := storytest.StartMachines(t,
 			append(story.Begun(5, 5),
-				meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
+				meeting.SpeechQueued{ID: "s1", Speaker: "Thanh tra"},
 				meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "Mở đầu."}), "a", "b")
 		for _, m := range machines {
 			m.Show(ui.SpeakersScreen).Press("ctrl+n")

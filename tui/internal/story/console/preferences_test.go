@@ -147,7 +147,7 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 	s.Assert(len(m.Units) == 2 && m.Units[0].Representative.IsZero(), "the members are %+v", m.Units[0])
 	s.Assert(m.Elections[0].Office == meeting.HeadOffice && m.Elections[1].Office == meeting.DeputyOffice,
 		"the elections are %+v", m.Elections)
-	raw, err := meeting.EncodeBody(meeting.Created{Setup: meeting.Setup{Info: m.Info}})
+	raw, err := meeting.EncodeBody(meeting.Created{Info: m.Info})
 	s.Assert(err == nil && !vietnameseLetter.Match(raw), "%s, %v", raw, err)
 	s.Press("f7", "documents and formats")
 	s.Press("enter") // only the documents for this meeting type

@@ -59,7 +59,7 @@ func statesWithForms() [][]meeting.Body {
 		change(rule)
 		return meeting.RoundOpened{ID: "m1", Question: "Agreed", Rule: rule}
 	}
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i := range 5 {
 		shares.Stakes = append(shares.Stakes,
 			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: meeting.Stake(10+i) * meeting.WholeStake})
@@ -257,10 +257,10 @@ func finishMeeting(m *meeting.Meeting) *meeting.Meeting {
 	named := meeting.Person{Name: "Lê An", Office: "Vụ trưởng"}
 	heads := meeting.Heads{Year: m.Info.Year + 1, Head: named, Deputies: []meeting.Person{{Name: "Lê Bình"}}}
 	heads.ID = "heads"
-	storytest.TryToRecord(m, meeting.OfficerAdded{Officer: meeting.Officer{
+	storytest.TryToRecord(m, meeting.OfficerAdded{
 		ID: "clerk", Role: meeting.Secretary,
 		Person: named,
-	}},
+	},
 		meeting.HeadsAnnounced{Heads: heads}, meeting.Closed{Draft: true})
 	return m
 }

@@ -137,7 +137,7 @@ func TestRestart_KeepsDraftsOfTwoVotesApart(t *testing.T) {
 	third.ID, third.Name = "t-bang-khen", "Bằng khen"
 	s := story.Open(t, append(bodies,
 		meeting.ElectionAdded{NewElection: third},
-		meeting.Nominated{Election: third.ID, NewNominee: meeting.NewNominee{ID: "y1", Unit: story.MemberID(5)}},
+		meeting.Nominated{Election: third.ID, ID: "y1", Unit: story.MemberID(5)},
 		meeting.NominationsClosed{Election: third.ID},
 		meeting.RoundOpened{ID: "r2", Election: third.ID}, meeting.PapersIssued{Round: "r2", Issued: 5}))
 	s.Show(ui.VoteScreen).Press("enter", "2", "esc", "end", "enter")

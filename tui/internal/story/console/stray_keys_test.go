@@ -22,8 +22,8 @@ func withTwoOfEverything() []meeting.Body {
 	withPledge := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Type = meeting.Pledging })
 	return append(story.WithScores(withPledge),
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}, meeting.DecisionMade{ID: "d2", Text: "Sửa mái"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Gửi thư"}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a2", Text: "Lập quỹ"}},
+		meeting.ActionGiven{ID: "a1", Text: "Gửi thư"},
+		meeting.ActionGiven{ID: "a2", Text: "Lập quỹ"},
 	)
 }
 

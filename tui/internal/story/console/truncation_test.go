@@ -68,7 +68,7 @@ func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(story.Begun(5, 5),
 		meeting.DecisionMade{ID: "d1", Text: "Mend the roof."},
 		meeting.DecisionMade{ID: "d2", Text: "Paint " + strings.Repeat("the hall and ", 150) + "the gate."},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Book the hall."}}))
+		meeting.ActionGiven{ID: "a1", Text: "Book the hall."}))
 	wantOnce := func(words string) {
 		t.Helper()
 		for _, size := range [][2]int{{160, 45}, {80, 24}} {
@@ -89,7 +89,7 @@ func TestAgenda_LeadGivesWayToTitles(t *testing.T) {
 	t.Parallel()
 	const title = "Report of the working group on the village hall"
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(5), func(setup *meeting.Setup) {
-		for _, id := range strings.Fields("a b c d e f") {
+		for id := range strings.FieldsSeq("a b c d e f") {
 			item := meeting.NewItem{ID: meeting.ID(id), Name: title, Type: meeting.Report, Who: "Deputy Treasurer"}
 			setup.Items = append(setup.Items, item)
 		}

@@ -31,10 +31,11 @@ func newSlate(papers ...string) slate {
 	seats := len(papers[0])
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Valid)}.WithSeats(seats)
 	rule.Threshold = tally.Fraction{Den: 1}
-	return slate{papers: papers, contest: contest{
-		rule: rule, rivals: members[:seats], weights: slices.Repeat([]int{1}, voters),
+	return slate{
+		papers: papers,
+		rule:   rule, rivals: members[:seats], weights: slices.Repeat([]int{1}, voters),
 		choices: make([][]string, len(papers)),
-	}}
+	}
 }
 
 // drawSlate returns a slate of up to three names. Four seeds in a row have both kinds of English,

@@ -95,7 +95,7 @@ func (c contest) winners() []string {
 func (c contest) open(t *testing.T) secretary {
 	language := cmp.Or(c.language, meeting.Britain)
 	created := storytest.NumberedPeople(voters, "%d", language, tally.Fraction{Num: 1, Den: 2})
-	stakes := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	stakes := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i, name := range members {
 		created.Units[i].Name = name
 		stake := meeting.Stake(c.weights[i]) * meeting.WholeStake

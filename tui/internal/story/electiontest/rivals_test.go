@@ -315,7 +315,7 @@ func TestReplaceAll_PreviewsNoteOfEachTickAlone(t *testing.T) {
 func TestReplaceAll_AnnouncesNoteThatManyTicksShare(t *testing.T) {
 	s := threeRivals(1, false).open(t)
 	var names []string
-	for _, first := range strings.Fields("Al Bo Cal Dee Eve Fay Gil Hal Ida") {
+	for first := range strings.FieldsSeq("Al Bo Cal Dee Eve Fay Gil Hal Ida") {
 		guest := meeting.Guest{ID: meeting.ID(strings.ToLower(first)), Person: meeting.Person{Name: first + " Gorse"}}
 		s.Send(ui.RecordOf(meeting.GuestAdded{Guest: guest}))
 		names = append(names, guest.Person.Name)

@@ -39,7 +39,7 @@ func TestMarkRest_StartsAtPresentAfterOnlyExceptions(t *testing.T) {
 
 func TestMinutes_KeepOpeningCountAfterRecount(t *testing.T) {
 	count := func(present, members int) meeting.Body {
-		return meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Present: present, Members: members}}
+		return meeting.AttendanceCounted{Present: present, Members: members}
 	}
 	unlisted := story.WithSetup(plannedClub(), func(s *meeting.Setup) { s.Units = nil })
 	events := slices.Clip(append(unlisted, meeting.ItemBegun{Item: story.ItemID(1)}, count(65, 66),

@@ -58,7 +58,7 @@ func TestBallot_ResultPassesHandoverSpeechAndTypedAction(t *testing.T) {
 	t.Parallel()
 	h := storytest.ElectionAgenda(t, lang.English).Begin(1, 2).Nominate(1)
 	round := h.Count(1, 9)
-	h.Record(meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Gus Pike", Topic: "The count"}},
+	h.Record(meeting.SpeechQueued{ID: "s1", Speaker: "Gus Pike", Topic: "The count"},
 		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechEnded{Speech: "s1"})
 
 	s := showCount(h.Open(), round).Press("Action: Gus Pike to shred the papers.", "enter")

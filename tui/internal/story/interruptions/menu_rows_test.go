@@ -42,7 +42,7 @@ func TestMenu_PreselectsOnlyRowOfFocusedList(t *testing.T) {
 }
 
 func TestMenu_RefusesNameThatFitsSeveralRows(t *testing.T) {
-	renamed := meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: memberID("Ben Holt"), Name: "Ada Holt"}}
+	renamed := meeting.UnitChanged{ID: memberID("Ben Holt"), Name: "Ada Holt"}
 	s := openClub(t, fieldItem, renamed)
 	s.WantNoEvents(func() { s.Choose(text.MarkLeft).Press("ada", "enter", "enter") })
 	s.Press("ctrl+u", "holt", "enter")
@@ -64,10 +64,10 @@ func withRowsInEveryList(t *testing.T, secret string) []meeting.Body {
 	events := story.ReplaceText(t, story.WithScores(storytest.AfterClosedSession()),
 		strings.NewReplacer(storytest.SecretMarker, secret))
 	return append(events,
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s2", Speaker: "Bà Mây"}},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s3", Speaker: "Ông Gió"}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a2", Text: "Sơn bàn"}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a3", Text: "Sơn ghế"}},
+		meeting.SpeechQueued{ID: "s2", Speaker: "Bà Mây"},
+		meeting.SpeechQueued{ID: "s3", Speaker: "Ông Gió"},
+		meeting.ActionGiven{ID: "a2", Text: "Sơn bàn"},
+		meeting.ActionGiven{ID: "a3", Text: "Sơn ghế"},
 	)
 }
 
@@ -100,7 +100,7 @@ func TestMenu_AsksForRowOfEveryList(t *testing.T) {
 
 func TestMenu_AsksForVoteAndPledge(t *testing.T) {
 	agreed := func(id meeting.ID, question string) meeting.Body {
-		return meeting.ResultStated{ID: id, Question: question, Statement: meeting.Statement{Word: meeting.WordAgreed}}
+		return meeting.ResultStated{ID: id, Question: question, Word: meeting.WordAgreed}
 	}
 	s := openClub(t, fieldItem, agreed("r1", "That we mow"), agreed("r2", "That we roll"))
 	s.Choose(text.MoversEdit).Press("roll", "enter", "Ben Holt", "f4")

@@ -13,8 +13,8 @@ import (
 func notingSpeech(t *testing.T) *story.Story {
 	t.Helper()
 	return openClub(t, fieldItem,
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Cleo Vane"}},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s2", Speaker: "Hugo Lund"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Cleo Vane"},
+		meeting.SpeechQueued{ID: "s2", Speaker: "Hugo Lund"},
 		meeting.SpeechBegun{Speech: "s1"},
 	).Show(ui.SpeakersScreen)
 }

@@ -20,7 +20,7 @@ func TestOfficerForm_KeepsNameIfPositionFollowsWarning(t *testing.T) {
 }
 
 func TestHeadsForms_CompleteAndCheckNames(t *testing.T) {
-	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "g", Person: meeting.Person{Name: "Vũ Văn Khoa"}}}
+	guest := meeting.GuestAdded{ID: "g", Person: meeting.Person{Name: "Vũ Văn Khoa"}}
 	bodies := story.WithSetup(append(story.Begun(5, 5), guest), func(s *meeting.Setup) {
 		s.Items[len(s.Items)-1].Type = meeting.NewHeads
 		s.Units[0].Representative = meeting.Person{Name: "Lê Hà"}
@@ -39,7 +39,7 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Items[1].Type = meeting.Discussion
 	})
-	bodies = append(bodies, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Thanh tra Bộ"}})
+	bodies = append(bodies, meeting.SpeechQueued{ID: "s", Speaker: "Thanh tra Bộ"})
 	s := story.OpenMirrored(t, bodies).Show(ui.AgendaScreen).Press("space", "Ghi chép", "f4", "enter")
 	s.Assert(s.M().Speaking() != nil, "no speaker was recorded")
 	s.Press("f4", "esc").Show(ui.AttendanceScreen).WantNot("đang ẩn")

@@ -44,7 +44,7 @@ func wantNoMarkerInJSON(t *testing.T, m *meeting.Meeting) {
 
 func TestClosedSession_RewordedSummaryKeepsNoSecret(t *testing.T) {
 	const key = "other/not-reached"
-	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Type: meeting.Other}, Before: "sub"}
+	secret := meeting.ItemInserted{ID: "s", Name: "zqx", Type: meeting.Other, Before: "sub"}
 	events := append(storytest.AfterClosedSession(), secret, meeting.Closed{Draft: true})
 	_, e := minutes.FindEntry(paper.MinutesSections(meetingAfter(t, events)), key)
 	for line, printed := range map[string]bool{"Hoãn lại: zqx": false, "Hoãn lại: thảo luận": true} {
@@ -109,7 +109,7 @@ func TestClosedSession_MovedConclusionIsConfidential(t *testing.T) {
 func TestClosedSession_MotionStaysUnderItsItem(t *testing.T) {
 	m := meetingAfter(t, story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)},
 		meeting.RoundOpened{
-			ID: "r1", Question: "zqx", Rule: story.HandsRule(), Motion: meeting.Motion{About: meeting.OwnMinutes},
+			ID: "r1", Question: "zqx", Rule: story.HandsRule(), About: meeting.OwnMinutes,
 		},
 		meeting.MotionLeft{Round: "r1", State: meeting.PutOff}, meeting.ItemBegun{Item: story.ItemID(5)})
 	if item := m.VotedUnder(m.Round("r1")); item != story.ItemID(2) {

@@ -207,7 +207,7 @@ func (r *closedSessionRun) putMotion() {
 		r.record(meeting.MotionLeft{Round: id, State: meeting.PutOff})
 		return
 	}
-	r.record(meeting.ResultStated{Round: id, Statement: meeting.Statement{Word: meeting.WordCarried}})
+	r.record(meeting.ResultStated{Round: id, Word: meeting.WordCarried})
 }
 
 // holdElection adds an election with any type of ballot paper. It may open the
@@ -221,7 +221,7 @@ func (r *closedSessionRun) holdElection() {
 	for i := range pickOne(r, []int{2, 3, 21}) { // a long list gets an annex
 		nominee = r.newID()
 		name := marker + " " + strconv.Itoa(i)
-		r.record(meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: nominee, Name: name}})
+		r.record(meeting.Nominated{Election: election.ID, ID: nominee, Name: name})
 	}
 	r.record(meeting.NominationsClosed{Election: election.ID})
 	round := r.newID()
@@ -275,12 +275,12 @@ func (r *closedSessionRun) actions() []func() {
 		func() {
 			id := r.newID()
 			s := r.markFact(meeting.ActionKey(id))
-			r.record(meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: s, Text: s, Owner: s}})
+			r.record(meeting.ActionGiven{ID: id, By: s, Text: s, Owner: s})
 		},
 		func() {
 			id, item := r.newID(), r.anyItem().ID
 			s := r.mark(markedText{item: item, entry: meeting.SpeechKey(id)})
-			r.record(meeting.SpeechAdded{NewSpeech: meeting.NewSpeech{ID: id, Speaker: s}, Item: item},
+			r.record(meeting.SpeechAdded{ID: id, Speaker: s, Item: item},
 				meeting.SpeechNoted{Speech: id, Note: s})
 		},
 	}

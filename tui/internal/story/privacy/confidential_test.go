@@ -55,7 +55,7 @@ func TestClosedSession_MirroredScreenHidesMarker(t *testing.T) {
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 	for _, events := range [][]meeting.Body{during, storytest.AfterClosedSession()} {
 		s := story.OpenMirrored(t, events)
-		for _, screen := range strings.Fields("1 2 3 4 5 6 7") {
+		for screen := range strings.FieldsSeq("1 2 3 4 5 6 7") {
 			storytest.PressWatched(s, screen+" home down down down down end up left down f2 down esc f9 down f9")
 		}
 		storytest.PressWatched(s, "1 end up up space up down down down esc ctrl+h up up up up up up up esc f9")
@@ -191,8 +191,8 @@ func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
 }
 
 func TestClosedSession_CarriedOverOmitsSubItems(t *testing.T) {
-	public := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "p", Name: "Parking", Type: meeting.Other}}
-	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Type: meeting.Other}, Before: "sub"}
+	public := meeting.ItemInserted{ID: "p", Name: "Parking", Type: meeting.Other}
+	secret := meeting.ItemInserted{ID: "s", Name: "zqx", Type: meeting.Other, Before: "sub"}
 	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(), public, secret, meeting.Closed{}))
 	s.Assert(len(s.M().DeferredAgendaItems()) == 2, "%d items are deferred", len(s.M().DeferredAgendaItems()))
 	s.Find("next meeting")

@@ -36,7 +36,7 @@ func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 		"lifting": {append(storytest.ClosedSessionEvents(), hidden), func(s *story.Story) { s.Find("public again") }},
 		"undoing an indent": {
 			append(story.Begun(5, 5), hidden,
-				meeting.ItemInserted{NewItem: meeting.NewItem{ID: "x", Name: "zqx", Type: meeting.Other}, Before: "i5"},
+				meeting.ItemInserted{ID: "x", Name: "zqx", Type: meeting.Other, Before: "i5"},
 				meeting.ItemBegun{Item: "x"}),
 			func(s *story.Story) { s.Press("ctrl+right", "ctrl+z") },
 		},

@@ -22,7 +22,7 @@ func moved(id meeting.ID, words string) meeting.RoundOpened {
 }
 
 func carried(id meeting.ID) meeting.Body {
-	return meeting.ResultStated{Round: id, Statement: meeting.Statement{Word: meeting.WordCarried}}
+	return meeting.ResultStated{Round: id, Word: meeting.WordCarried}
 }
 
 // afterResolution returns a meeting that carried the motion "r1" under its fourth item and assigned

@@ -68,7 +68,7 @@ func findLeak(m *meeting.Meeting, frame string) string {
 func TestSingleScreen_HidesNotesAndSpeakerOvertime(t *testing.T) {
 	note := "Đại diện phát biểu còn dài dòng"
 	bodies := append(story.Begun(13, 12), meeting.ItemNoted{Item: story.ItemID(1), Note: note},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 60}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 60},
 		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: note})
 	s := story.Open(t, bodies)
 	s.Want(note)
@@ -104,9 +104,7 @@ func TestCorrection_TextIsShownOnlyToSecretary(t *testing.T) {
 	s.WantNot("văn thư nhầm")
 	s = story.Open(t,
 		append(story.Begun(13, 12), meeting.FormallyCorrected{
-			FormalCorrection: meeting.FormalCorrection{
-				Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký",
-			},
+			Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký",
 		}))
 	s.Want("Ctrl+Z hoàn tác đính chính")
 	s.WantNot("Ghi nhầm")

@@ -63,14 +63,14 @@ func eventsForExample(where, typed string) []meeting.Body {
 	item := story.ItemID(1)
 	switch where {
 	case "action":
-		return []meeting.Body{meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", Text: typed}}}
+		return []meeting.Body{meeting.ActionGiven{ID: "d", Text: typed}}
 	case "motion":
 		return []meeting.Body{
 			meeting.RoundOpened{ID: "r", Question: typed, Rule: story.HandsRule()},
 			meeting.MotionLeft{Round: "r", State: meeting.PutOff},
 		}
 	case "name of a guest":
-		return []meeting.Body{meeting.GuestAdded{Guest: meeting.Guest{ID: "g", Person: meeting.Person{Name: typed}}}}
+		return []meeting.Body{meeting.GuestAdded{ID: "g", Person: meeting.Person{Name: typed}}}
 	case "annexed report":
 		edit, key := storytest.TypedText(item, "Báo cáo năm", typed), meeting.AnnexedReportKey("a")
 		edit.Entries[0].Key, edit.Orders[0].Keys = key, []meeting.EntryKey{key}
@@ -294,7 +294,7 @@ func withSecretAbbreviations(t *testing.T) *story.Story {
 	s := story.Open(t, story.Begun(5, 5)).Press("Các đv gửi BC.\n// hỏi ZQXA zqx\n", "esc")
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: story.ItemID(2)}, storytest.SecondItemHidden,
 		storytest.TypedText(story.ItemID(2), "Xét zqx đv ZQXB và ZQXC."),
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", Text: "Báo ZQXD."}},
+		meeting.ActionGiven{ID: "d", Text: "Báo ZQXD."},
 		meeting.ItemBegun{Item: story.ItemID(3)}, meeting.Closed{Draft: true})
 	s.Restart()
 	return explain(s, "ZQXC | zqx kín")

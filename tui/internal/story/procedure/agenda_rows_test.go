@@ -197,7 +197,7 @@ func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
 func TestWriteUp_MovesResultToItsRow(t *testing.T) {
 	vote := meeting.PlanRow{Type: meeting.Balloting, Election: story.MinistryAward, Item: story.ItemID(3)}
 	s := openWriteUp(t, append(story.Begun(5, 5), meeting.BusinessPlaced{Rows: []meeting.PlanRow{vote}},
-		meeting.Nominated{Election: vote.Election, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: vote.Election, ID: "n", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: vote.Election},
 		meeting.ResultStated{ID: "r", Election: vote.Election, Winners: []meeting.ID{"n"}}))
 	m := s.Press("f8", "enter", "enter", "enter").M()

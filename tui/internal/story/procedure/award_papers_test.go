@@ -53,8 +53,8 @@ func TestProposal_EnclosesNoReportOnChoice(t *testing.T) {
 	choice := electFirst(h).Elections[0].NewElection
 	choice.ID, choice.Name, choice.For = "badge", "Mẫu huy hiệu", meeting.Options
 	h.Record(meeting.ElectionAdded{NewElection: choice},
-		meeting.Nominated{Election: choice.ID, NewNominee: meeting.NewNominee{ID: "lotus", Name: "Hoa sen"}},
-		meeting.Nominated{Election: choice.ID, NewNominee: meeting.NewNominee{ID: "kite", Name: "Cánh diều"}},
+		meeting.Nominated{Election: choice.ID, ID: "lotus", Name: "Hoa sen"},
+		meeting.Nominated{Election: choice.ID, ID: "kite", Name: "Cánh diều"},
 		meeting.NominationsClosed{Election: choice.ID}).Declare(h.Count(2, 3))
 
 	if reports := len(paper.Counts(h.M)); reports != 2 {

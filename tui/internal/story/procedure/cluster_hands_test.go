@@ -115,7 +115,7 @@ func TestHeads_CorrectionPreviewsEveryChangeOfResult(t *testing.T) {
 func TestHeads_PreparedNamesOfferTheirHands(t *testing.T) {
 	t.Parallel()
 	heads := &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Vụ Mưa"}, Agreed: true}
-	h := clusterAt(t, "Bầu Cụm trưởng").Record(meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Heads: heads}})
+	h := clusterAt(t, "Bầu Cụm trưởng").Record(meeting.CeremonyPrepared{Heads: heads})
 	s := inVietnamese(h.Open()).Press("f4", "so tay", "enter")
 	storytest.FocusField(s, "Kết quả")
 	wantHeads(s.Press("3 1", "f4", "enter"), "Vụ Mưa làm Cụm trưởng năm 2021 (03/04 đơn vị")

@@ -55,7 +55,7 @@ func TestMinutes_NominationsPrecedeWhatFollowedThem(t *testing.T) {
 	h.Record(meeting.Nominated{Election: election, NewNominee: third},
 		meeting.NomineeRuled{Election: election, Nominee: third.ID, Standing: meeting.Withdrawn}).Nominate(1)
 	h.Record(meeting.ResultStated{
-		ID: "list", Question: "Chốt danh sách", Statement: meeting.Statement{Word: meeting.WordCarried},
+		ID: "list", Question: "Chốt danh sách", Word: meeting.WordCarried,
 	}).Elect(1)
 
 	before, _, found := strings.Cut(storytest.TextUnder(h.M, paper.Minutes(h.M), 2), "Chốt danh sách")
@@ -89,7 +89,7 @@ func TestResolution_PastedSubtitlePrintsOnce(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "cong-doan", "1. Thông qua Nghị quyết Đại hội").Begin(1)
 	h.Record(meeting.ResultStated{
-		ID: "r", Question: "Thông qua Nghị quyết Đại hội", Statement: meeting.Statement{Word: meeting.WordCarried},
+		ID: "r", Question: "Thông qua Nghị quyết Đại hội", Word: meeting.WordCarried,
 	}, meeting.Closed{Draft: true})
 
 	for second, want := range map[string]string{

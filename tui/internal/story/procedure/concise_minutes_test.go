@@ -84,7 +84,7 @@ func TestGuests_IntroductionWritesNoSentence(t *testing.T) {
 // speechWithNote returns the events of a finished speech.
 func speechWithNote(id meeting.ID, speaker, note string) []meeting.Body {
 	return []meeting.Body{
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: speaker}},
+		meeting.SpeechQueued{ID: id, Speaker: speaker},
 		meeting.SpeechBegun{Speech: id},
 		meeting.SpeechNoted{Speech: id, Note: note, Markup: true},
 		meeting.SpeechEnded{Speech: id},
@@ -115,9 +115,9 @@ func TestDirections_DoNotRepeatSpeakerAndReachNews(t *testing.T) {
 	bodies := story.WithSetup(conferenceDuring(meeting.Report, "Báo cáo năm", meeting.ItemBegun{Item: story.ItemID(3)}),
 		func(s *meeting.Setup) { s.Items[2].Type = meeting.Directing })
 	s := story.Open(t, slices.Concat(bodies, speechWithNote("s", guest, "Chúc mừng Cụm."), []meeting.Body{
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", By: guest, Text: "Đổi mới thi đua."}},
+		meeting.ActionGiven{ID: "d", By: guest, Text: "Đổi mới thi đua."},
 		meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}}},
+		meeting.HeadsAnnounced{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}},
 	}))
 	s.WantMinutes("Thứ trưởng, phát biểu: Chúc mừng Cụm. Ý kiến chỉ đạo:")
 	news := strings.Join(strings.Fields(export.Text(paper.KindNamed("news").Build(s.M())[0])), " ")
@@ -148,7 +148,7 @@ func TestHonorifics_ReachSpeechesThatWereTidiedEarlier(t *testing.T) {
 	tidy := []string{"f2", "soat chu hoa", "enter", "enter", "esc"}
 	s.Press(tidy...).WantMinutes("Bà Vũ Thị Thử phát biểu: Nói thêm.")
 	s.Backend.Record(t, story.MeetingID, s.Clock,
-		meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: meeting.Comrades}})
+		meeting.HouseStyleSet{Address: meeting.Comrades})
 	s.Restart()
 	warned := minutes.EntriesWithWarnings(paper.MinutesSections(s.M()))
 	s.Assert(warned == nil, "there are warnings: %v", warned)
@@ -190,8 +190,8 @@ func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
 	t.Parallel()
 	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}
 	bodies := append(story.Begun(5, 5), storytest.ConciseStyle,
-		meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
+		meeting.GuestAdded{ID: "g9", Person: guest},
+		meeting.ActionGiven{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"})
 	want := append([]string{"Đồng chí Đặng Văn Mẫu, Thứ trưởng (để báo cáo)"}, meeting.DefaultRecipients()...)
 	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, want) {
 		t.Errorf("the default list became %q, want %q", got, want)

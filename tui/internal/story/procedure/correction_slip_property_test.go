@@ -132,8 +132,10 @@ func cardsVoted(n int) []meeting.Body {
 func votesDivided(n int) []meeting.Body {
 	yes, no := []meeting.Votes{1, 0}, []meeting.Votes{0, 1}
 	return entryPerMember(n, yes, no, func(_ int, amounts []meeting.Votes) meeting.Body {
-		p := meeting.PaperSealed{Round: "v", Marks: make(tally.Marks, 2)}
-		p.Amounts = amounts
+		p := meeting.PaperSealed{
+			Round: "v", Marks: make(tally.Marks, 2),
+			Amounts: amounts,
+		}
 		return p
 	})
 }

@@ -116,7 +116,7 @@ func TestActions_AddEditAndComplete(t *testing.T) {
 func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 	speech := func(id meeting.ID, by string) []meeting.Body {
 		return []meeting.Body{
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: by}},
+			meeting.SpeechQueued{ID: id, Speaker: by},
 			meeting.SpeechBegun{Speech: id},
 			meeting.SpeechEnded{Speech: id},
 		}
@@ -149,7 +149,7 @@ func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 	two := []meeting.Person{{Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}}
 	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.HeadsAnnounced{
-			Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two},
+			ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two,
 		}))
 	s.Show(ui.DecisionsScreen).Press("ctrl+o")
 	s.Fill(story.Keep, "", story.Keep, "", "32/13/2020")
@@ -202,13 +202,13 @@ func TestActions_NameHelpers(t *testing.T) {
 func TestActions_CarriedOverShowOrigin(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
-			NewAction: meeting.NewAction{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"},
-			Origin:    "Hội nghị năm 2019",
+			ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng",
+			Origin: "Hội nghị năm 2019",
 		},
 		{
-			NewAction: meeting.NewAction{ID: "v2", Text: "Mỗi đơn vị một mô hình"},
-			Origin:    "Hội nghị năm 2019",
-			Pledge:    true,
+			ID: "v2", Text: "Mỗi đơn vị một mô hình",
+			Origin: "Hội nghị năm 2019",
+			Pledge: true,
 		},
 	}}))
 	s.Show(ui.DecisionsScreen).Press("right", "right")

@@ -112,7 +112,7 @@ func TestDirections_MirroredQuestionQuotesNothing(t *testing.T) {
 func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
 	t.Parallel()
 	h := clusterAt(t, "Báo cáo").Record(
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Nộp báo cáo"}})
+		meeting.ActionGiven{ID: "d1", Text: "Nộp báo cáo"})
 	address := meeting.NewItem{ID: "address", Name: "Phát biểu chỉ đạo", Type: meeting.Directing}
 	h.Record(h.M.InsertItemAfter(h.M.RunningItem(), address)...).Record(meeting.ItemBegun{Item: address.ID})
 
@@ -176,7 +176,7 @@ func TestDirections_KeepSpeakerIfPraiseBecomesText(t *testing.T) {
 func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
 	t.Parallel()
 	const direction = "Giao Vụ Hai trình sửa đổi tiêu chí trước ngày 31/3/2021."
-	prepared := meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{direction}}}
+	prepared := meeting.CeremonyPrepared{Directions: []string{direction}}
 	fromForm := atDirections(t, "Mai Văn Khách", prepared).Press("f4", "enter")
 	for presses := 0; presses < 3 && fromForm.App.Controls().Dialog() == nil; presses++ {
 		fromForm.Press("f4")

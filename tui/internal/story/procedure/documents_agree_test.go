@@ -192,7 +192,7 @@ func TestAttendance_CountOfVotersSaysThatItIsOne(t *testing.T) {
 
 func TestAttendance_ReportAndProposalCountVotersOfWholeList(t *testing.T) {
 	t.Parallel()
-	noVote := meeting.PersonParticipation{ID: story.MemberID(6), Participation: meeting.Participation{NoVote: true}}
+	noVote := meeting.PersonParticipation{ID: story.MemberID(6), NoVote: true}
 	bodies := story.Counting(6, 6, 2, "ad", "ad", "ad", "ad", "ad")
 	var setRights meeting.Body = meeting.ParticipationSet{People: []meeting.PersonParticipation{noVote}}
 	bodies = slices.Insert(bodies, 1, setRights)
@@ -312,7 +312,7 @@ func TestRestart_ComparisonReturnsAfterKeyThatAlsoRecorded(t *testing.T) {
 	t.Parallel()
 	h := awardsConference(t, lang.English)
 	h.Record(meeting.ResultStated{
-		ID: "flag", Question: "To award a flag to Reed Bank", Statement: meeting.Statement{Word: meeting.WordCarried},
+		ID: "flag", Question: "To award a flag to Reed Bank", Word: meeting.WordCarried,
 	})
 	s := openDraft(h.Copy())
 	s.Backend.ExtraDocuments = []string{"proposal"}

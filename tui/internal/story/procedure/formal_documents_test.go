@@ -14,9 +14,9 @@ import (
 
 func TestCurrentHeads_MayBeMemberOrganisation(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(story.Created(5), meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{
+	s := story.Open(t, append(story.Created(5), meeting.ClusterHeadsNamed{
 		Head: meeting.Person{Honorific: "ông", Name: "Lê Văn Mẫu", Office: "Vụ trưởng"},
-	}}))
+	}))
 	member := meeting.Person{Name: s.M().Units[1].Name}
 	s.Show(ui.AttendanceScreen).Press("left", "ctrl+o").Fill(member.Name)
 	s.Assert(s.M().ClusterHeads.Head == member, "the head is %+v", s.M().ClusterHeads.Head)
@@ -43,7 +43,7 @@ func TestTitleForm_ChangedMajorityLosesItsSource(t *testing.T) {
 func TestSigning_KeepsLaterHeadCountUnderItsItem(t *testing.T) {
 	t.Parallel()
 	count := func(present int) meeting.Body {
-		return meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 45, Present: present}}
+		return meeting.AttendanceCounted{Members: 45, Present: present}
 	}
 	first, second := story.ItemID(1), story.ItemID(2)
 	s := story.Open(t, append(story.Created(5), count(40), meeting.ItemBegun{Item: first},
@@ -77,7 +77,7 @@ func TestRuleForm_CorrectedMajorityLosesItsSource(t *testing.T) {
 func TestHeadCount_FormPointsToCorrection(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Created(5), meeting.ItemBegun{Item: story.ItemID(1)},
-		meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Present: 23}}, meeting.ItemBegun{Item: story.ItemID(2)}))
+		meeting.AttendanceCounted{Present: 23}, meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Choose(text.HeadCountName).Want("một lần đếm lại", "F2 › Sửa chỗ ghi sai")
 	s.Press("esc").Choose(text.CorrectThis).Press("khac", "enter", "so nguoi du", "enter")
 	s.Press("ctrl+u", "20", "ctrl+s", "enter")

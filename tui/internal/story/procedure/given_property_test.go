@@ -185,8 +185,10 @@ func declareDivided(t *testing.T, m *meeting.Meeting, id meeting.ID) {
 	}
 	storytest.TryToRecord(m, issued)
 	for i := range r.Voters() {
-		p := meeting.PaperSealed{Round: id, Marks: slices.Repeat(tally.Marks{tally.Disagree}, len(r.Candidates))}
-		p.Votes = each
+		p := meeting.PaperSealed{
+			Round: id, Marks: slices.Repeat(tally.Marks{tally.Disagree}, len(r.Candidates)),
+			Votes: each,
+		}
 		switch {
 		case r.Rule.Paper == tally.Cumulative:
 			p.Marks, p.Amounts = make(tally.Marks, 2), []meeting.Votes{each - 1, 1}

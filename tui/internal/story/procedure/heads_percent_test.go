@@ -25,7 +25,7 @@ func TestHeads_HandsWaitForQuestionAboutAttendance(t *testing.T) {
 	key := meeting.AbsentDetail.Key("line")
 	h.Record(meeting.MinutesEdited{
 		Entries: []meeting.EntryEdit{
-			{Key: key, EntryWording: meeting.EntryWording{Lines: []string{"Vắng: Cục Sương"}}},
+			{Key: key, Lines: []string{"Vắng: Cục Sương"}},
 		},
 		Orders: []meeting.SectionOrder{{Section: h.Section(2), Keys: []meeting.EntryKey{key}}},
 	})

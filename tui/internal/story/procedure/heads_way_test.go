@@ -41,6 +41,6 @@ func TestHeads_NeedNoChoiceIfHeadingOrPreparationSaysHow(t *testing.T) {
 	}
 
 	heads := &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Vụ Mưa"}}
-	h := clusterAt(t, "Dự kiến Cụm trưởng").Record(meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Heads: heads}})
+	h := clusterAt(t, "Dự kiến Cụm trưởng").Record(meeting.CeremonyPrepared{Heads: heads})
 	inVietnamese(h.Open()).Choose(text.HeadsAnnounce).Press("down", "enter").WantRow("Hình thức", "công bố")
 }

@@ -78,7 +78,7 @@ func TestImport_UsesCurrentMeetingState(t *testing.T) {
 func TestNewMeeting_IsAtomic(t *testing.T) {
 	closedMeeting := append(story.Begun(3, 3),
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
+			ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị",
 		},
 		meeting.Closed{})
 	for _, tc := range []struct {
@@ -408,7 +408,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 	s = story.Open(t,
 		append(story.Begun(1, 1),
 			meeting.ActionGiven{
-				NewAction: meeting.NewAction{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"},
+				ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị",
 			},
 			meeting.Closed{}),
 		english, story.StartAtHome)

@@ -87,7 +87,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 		meeting.Created{Setup: setup},
 		meeting.UnitsMarked{Units: []meeting.ID{"u1", "u2"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: setup.Items[0].ID},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Gửi báo cáo quý"}},
+		meeting.ActionGiven{ID: "v1", Text: "Gửi báo cáo quý"},
 		meeting.Closed{},
 	}, story.StartAtHome)
 	s.WantRow("18/12  Họp giao ban", "đã ký") // the date distinguishes it

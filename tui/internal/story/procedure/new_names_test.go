@@ -36,7 +36,7 @@ func TestNameField_OffersNobodyFromConfidentialBusiness(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(story.Committee(5), meeting.ItemBegun{Item: story.ItemID(2)},
 		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Sue", Owner: "Zed Quillon"}},
+		meeting.ActionGiven{ID: "d1", Text: "Sue", Owner: "Zed Quillon"},
 		meeting.ItemBegun{Item: story.ItemID(3)}))
 	s.Show(ui.NominationsScreen).Sign("+").Press("Zed").WantNot("Quillon")
 	s.Want("▸ “Zed”")
@@ -83,7 +83,7 @@ func TestRollCall_SubstituteMakesMemberPresent(t *testing.T) {
 
 func TestRollCall_RestAreLateOnlyAfterFirstVote(t *testing.T) {
 	t.Parallel()
-	vote := meeting.ResultStated{ID: "r1", Question: "Mua bàn", Statement: meeting.Statement{Word: meeting.WordAgreed}}
+	vote := meeting.ResultStated{ID: "r1", Question: "Mua bàn", Word: meeting.WordAgreed}
 	for _, business := range [][]meeting.Body{nil, {vote}} {
 		s := story.Open(t, append(story.Begun(9, 6), business...))
 		s.WaitMinutes(5)

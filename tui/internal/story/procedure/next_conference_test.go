@@ -13,7 +13,7 @@ import (
 
 func TestOfferedReview_RenumbersOnlyPlainAgenda(t *testing.T) {
 	t.Parallel()
-	task := meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: "Sửa thang điểm", Owner: "Vụ Gió"}}
+	task := meeting.ActionGiven{ID: "a", Text: "Sửa thang điểm", Owner: "Vụ Gió"}
 	for agenda, want := range map[string][]string{
 		"1. Khai mạc\n2. Thảo luận\n2.1. Thang điểm\n2.2. Quy chế\n3. Bế mạc": {
 			"2. Kiểm điểm", "3.2. Quy chế", "4. Bế mạc",
@@ -52,7 +52,7 @@ func TestLikelySecretary_StaysOnlyWithSameHead(t *testing.T) {
 	})
 
 	for head, want := range map[meeting.Person]int{chair: 1, {Name: "Vũ Văn Na", Office: "Vụ trưởng Vụ Mưa"}: 0} {
-		announced := meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h", Year: 2021, Head: head}}
+		announced := meeting.HeadsAnnounced{ID: "h", Year: 2021, Head: head}
 		last := storytest.BuildMeeting(t, append(slices.Clip(begun), announced, meeting.Closed{Draft: true}))
 		if got := (meeting.Inheritance{Last: last}).LikelyOfficers(meeting.Secretary); len(got) != want {
 			t.Errorf("under %v, the likely secretaries are %v", head, got)

@@ -20,14 +20,12 @@ import (
 func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	events := append(story.Begun(13, 12),
 		meeting.HeadsAnnounced{
-			Heads: meeting.Heads{
-				ID:   "h1",
-				Year: 2021,
-				Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
-			},
+			ID:   "h1",
+			Year: 2021,
+			Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
 		},
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
+			ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị",
 		},
 		meeting.Closed{})
 	s := story.Open(t, events, story.StartAtHome).Press("f4")
@@ -92,10 +90,10 @@ func TestNextMeeting_ConfirmsDuplicateYear(t *testing.T) {
 
 // This year's head and deputies appear with the officers.
 func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
-	s := story.Open(t, append(story.Created(5), meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{
+	s := story.Open(t, append(story.Created(5), meeting.ClusterHeadsNamed{
 		Head:     meeting.Person{Honorific: "ông", Name: "Bạch Quốc An"},
 		Deputies: []meeting.Person{{Honorific: "ông", Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}},
-	}}))
+	}))
 	s.Show(ui.AttendanceScreen).Press("left")
 	s.Want("Trưởng Cụm năm 2020: ông Bạch Quốc An", "Phó Trưởng Cụm năm 2020: ông Phan Anh Tuấn",
 		"Phó Trưởng Cụm năm 2020: Lê Thị Bình")
@@ -231,7 +229,7 @@ func TestNextMeeting_CityFollowsVenue(t *testing.T) {
 
 func TestNextMeeting_CarriesDeferredItems(t *testing.T) {
 	insert := func(id meeting.ID, name string) meeting.Body {
-		return meeting.ItemInserted{NewItem: meeting.NewItem{ID: id, Name: name, Type: meeting.Other, Minutes: 10}}
+		return meeting.ItemInserted{ID: id, Name: name, Type: meeting.Other, Minutes: 10}
 	}
 	motion := meeting.Submission{ID: "m1", Question: "That the pavilion be sold", Rule: meeting.MotionRule()}
 	s := storytest.InCommittee(t, insert("a", "Pavilion"), insert("b", "Parking"), insert("c", "Raffle"),

@@ -33,7 +33,7 @@ func TestStaffMeeting_LeadsToNoticeOfConclusions(t *testing.T) {
 		meeting.UnitsMarked{Units: []meeting.ID{"u1"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: setup.Items[0].ID},
 		meeting.ActionGiven{
-			NewAction: meeting.NewAction{ID: "v1", Text: "Gửi báo cáo quý", Owner: "Văn phòng"},
+			ID: "v1", Text: "Gửi báo cáo quý", Owner: "Văn phòng",
 		},
 		meeting.Closed{Draft: true},
 	})
@@ -99,7 +99,7 @@ func TestGroupMeeting_LeadsToMinutesIfNoticeIsSkipped(t *testing.T) {
 	s := story.Open(t, []meeting.Body{
 		meeting.Created{Setup: setup},
 		meeting.ItemBegun{Item: setup.Items[0].ID},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Mua sách", Owner: "Lớp trưởng"}},
+		meeting.ActionGiven{ID: "v1", Text: "Mua sách", Owner: "Lớp trưởng"},
 		meeting.Closed{Draft: true},
 	})
 	s.WantText(text.DueNotice)

@@ -164,7 +164,7 @@ func TestDecidingBody_PostponesAndAssigns(t *testing.T) {
 	h.Record(withNouns(h.M, "kỳ họp", "Ban Chấp hành")).Begin(1).Record(
 		meeting.RoundOpened{ID: "m", Question: "Mua dây diều", Rule: story.HandsRule()},
 		meeting.MotionLeft{Round: "m", State: meeting.PutOff},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", By: "Ban Chấp hành", Text: "Sửa bãi thả"}},
+		meeting.ActionGiven{ID: "a", By: "Ban Chấp hành", Text: "Sửa bãi thả"},
 	)
 
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(h.M)), "Ban Chấp hành hoãn")

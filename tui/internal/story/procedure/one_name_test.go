@@ -55,15 +55,15 @@ func crowdedMeeting(language meeting.Language, persons bool) []meeting.Body {
 
 	motion := meeting.Motion{Mover: "Ana Movingham", Seconder: "Ana Repton"}
 	return append(bodies,
-		meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: person("Headley", "Headoffice")}},
+		meeting.ClusterHeadsNamed{Head: person("Headley", "Headoffice")},
 		meeting.SubstituteNamed{Unit: story.MemberID(3), Person: person("Subbington", "Suboffice")},
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.ChairTaken{Who: "Ana Relieff"},
 		meeting.ResultStated{
-			ID: "m1", Question: "Buy desks", Motion: motion, Statement: meeting.Statement{Word: meeting.WordAgreed},
+			ID: "m1", Question: "Buy desks", Motion: motion, Word: meeting.WordAgreed,
 		},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d1", Text: "Order them", Owner: "Ana Repton"}},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "heads", Year: 2021, Head: person("Nextley", "Nextoffice")}},
+		meeting.ActionGiven{ID: "d1", Text: "Order them", Owner: "Ana Repton"},
+		meeting.HeadsAnnounced{ID: "heads", Year: 2021, Head: person("Nextley", "Nextoffice")},
 		meeting.PledgeWitnessNamed{Who: "Ana Witnesse"},
 		meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2), story.MemberID(3)}},
 	)
@@ -148,7 +148,7 @@ func TestClerk_IsCalledSoInEveryDocument(t *testing.T) {
 		s := storytest.OpenOfType(t, lang.English, "board", "Cllr Ada Reed, Chairman", "Cllr Cy Marsh",
 			"Ben Holt, "+office).Press("f4")
 		h := (&storytest.Sitting{T: t, M: s.M()}).Copy().Record(board.Defaults()).Begin(1).Record(
-			meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: "Get quotes", Owner: "Cy Marsh"}},
+			meeting.ActionGiven{ID: "a", Text: "Get quotes", Owner: "Cy Marsh"},
 			meeting.Closed{Draft: true})
 
 		if found := documentsWith(t, h.M, "secretary"); found != nil {

@@ -84,7 +84,7 @@ func TestCallToOrder_PrintsOnceAfterAnyTwoEdits(t *testing.T) {
 		"type":              func(h *storytest.Sitting) { h.Write(1, "All stood.") },
 		"make confidential": record(meeting.ConfidentialitySet{Item: first, Confidential: true}),
 		"omit": record(meeting.MinutesEdited{Entries: []meeting.EntryEdit{
-			{Key: meeting.HeadingKey(meeting.ItemSection(first)), EntryWording: meeting.EntryWording{Omit: true}},
+			{Key: meeting.HeadingKey(meeting.ItemSection(first)), Omit: true},
 		}}),
 		"arrange the head": func(h *storytest.Sitting) {
 			sections := paper.MinutesSections(h.M)

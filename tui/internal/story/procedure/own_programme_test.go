@@ -98,7 +98,7 @@ func TestOwnProgramme_TimesStopAtItemWithoutDuration(t *testing.T) {
 
 func TestOwnProgramme_ScriptKeepsHonorificOfListedPresenter(t *testing.T) {
 	t.Parallel()
-	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "mit", Person: meeting.Person{Name: "Tạ Văn Mít"}}}
+	guest := meeting.GuestAdded{ID: "mit", Person: meeting.Person{Name: "Tạ Văn Mít"}}
 	s := story.Open(t, append(story.Begun(5, 5)[:1], guest)).Show(ui.AgendaScreen)
 	s.Paste(ownProgramme)
 	script := export.Text(paper.KindNamed("runsheet").Build(s.Press("ctrl+s").M())[0])

@@ -18,7 +18,7 @@ import (
 
 func guestNamed(name string) meeting.Body {
 	id := meeting.ID(fmt.Sprintf("g%x", name[:2]))
-	return meeting.GuestAdded{Guest: meeting.Guest{ID: id, Person: meeting.Person{Name: name}}}
+	return meeting.GuestAdded{ID: id, Person: meeting.Person{Name: name}}
 }
 
 func TestNextStep_OffersMotionUnderItemThatNamesGuest(t *testing.T) {

@@ -22,7 +22,7 @@ func closedBoard(defaults ...meeting.Body) []meeting.Body {
 		}
 	})
 	return append(slices.Insert(events, 1, defaults...),
-		meeting.ItemChanged{NewItem: meeting.NewItem{ID: story.ItemID(2), Name: "Accounts", Type: meeting.Other}},
+		meeting.ItemChanged{ID: story.ItemID(2), Name: "Accounts", Type: meeting.Other},
 		meeting.ItemSkipped{Item: story.ItemID(3)}, meeting.ItemSkipped{Item: story.ItemID(4), Reason: "no survey yet"},
 		meeting.Closed{Draft: true})
 }

@@ -31,7 +31,7 @@ func stateResult(h *storytest.Sitting, motion string, word meeting.ResultWord) *
 	h.T.Helper()
 	return h.Record(meeting.ResultStated{
 		ID: meeting.ID(fmt.Sprint("m", len(h.M.Rounds))), Question: motion,
-		Motion: meeting.Motion{About: meeting.MatterOf(motion)}, Statement: meeting.Statement{Word: word},
+		About: meeting.MatterOf(motion), Word: word,
 	})
 }
 

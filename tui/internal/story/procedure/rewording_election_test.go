@@ -107,8 +107,8 @@ func TestUndo_ReversesNameWithItsReviewedCopies(t *testing.T) {
 			t.Parallel()
 			const wrong, right = "Lê Văn Hùng", "Lê Văn Dũng"
 			bodies := append(story.Begun(3, 3),
-				meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: wrong}}},
-				meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: wrong}},
+				meeting.GuestAdded{ID: "guest", Person: meeting.Person{Name: wrong}},
+				meeting.Nominated{Election: story.MinistryAward, ID: "w", Name: wrong},
 				meeting.NominationsClosed{Election: story.MinistryAward},
 				meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}})
 			if ownsAction {

@@ -202,11 +202,13 @@ func (b board) actAtRandom(random *rand.Rand, n int) {
 		case step == 2 && slices.Contains(m.ConsentCandidates(m.Items[1]), it):
 			storytest.TryToRecord(m, m.EventsToTickSubItems(map[meeting.ID]bool{it.ID: random.IntN(2) == 0})...)
 		case step > 2 && m.WaitingMotions(m.Items[1]) != nil:
-			opened := meeting.RoundOpened{ID: id, Question: "Other words", Rule: new(meeting.MotionRule())}
-			opened.Row = m.RowOf(m.WaitingMotions(m.Items[1])[0])
+			opened := meeting.RoundOpened{
+				ID: id, Question: "Other words", Rule: new(meeting.MotionRule()),
+				Row: m.RowOf(m.WaitingMotions(m.Items[1])[0]),
+			}
 			endings := []meeting.Body{
-				meeting.ResultStated{Round: id, Statement: meeting.Statement{Word: meeting.WordCarried}},
-				meeting.ResultStated{Round: id, Statement: meeting.Statement{Word: meeting.WordLost}},
+				meeting.ResultStated{Round: id, Word: meeting.WordCarried},
+				meeting.ResultStated{Round: id, Word: meeting.WordLost},
 				meeting.MotionLeft{Round: id, State: meeting.PutOff},
 			}
 			storytest.TryToRecord(m, meeting.ItemBegun{Item: m.Items[1].ID}, opened, endings[random.IntN(3)])

@@ -33,10 +33,10 @@ func newKiteClub(t *testing.T, query, title, agenda string, keys ...string) kite
 
 	info, clerk := k.last().Info, k.last().Units[3]
 	info.Title, info.Place, info.Quorum = title, "The shed", tally.Fraction{Num: 3, Den: 4}
-	noVote := meeting.PersonParticipation{ID: clerk.ID, Participation: meeting.Participation{NoVote: true}}
+	noVote := meeting.PersonParticipation{ID: clerk.ID, NoVote: true}
 	k.record(meeting.InfoChanged{Info: info}, meeting.ParticipationSet{People: []meeting.PersonParticipation{noVote}},
-		meeting.OfficerAdded{Officer: meeting.Officer{ID: "clerk", Role: meeting.Secretary, Person: clerk.Sent()}},
-		meeting.GuestAdded{Guest: meeting.Guest{ID: "otto", Person: meeting.Person{Name: "Otto Vale"}}})
+		meeting.OfficerAdded{ID: "clerk", Role: meeting.Secretary, Person: clerk.Sent()},
+		meeting.GuestAdded{ID: "otto", Person: meeting.Person{Name: "Otto Vale"}})
 	return k
 }
 
@@ -68,8 +68,8 @@ func afterFirstBoard(t *testing.T) kiteClub {
 	k := newKiteClub(t, "board", "Flyers' meeting",
 		"1. Welcome\n2. Field report for December | Ben Holt\n3. To approve the purchase of a mower\n4. Roof", "f4")
 	k.record(meeting.ItemSetAside{Item: k.last().Items[3].ID, Disposal: meeting.ItemPostponed})
-	k.hold(meeting.ActionGiven{NewAction: meeting.NewAction{ID: "string", Text: "Buy string"}},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "gate", Text: "Oil the gate"}})
+	k.hold(meeting.ActionGiven{ID: "string", Text: "Buy string"},
+		meeting.ActionGiven{ID: "gate", Text: "Oil the gate"})
 	return k
 }
 
@@ -218,7 +218,7 @@ func TestTakeMinutesNow_OpensThePageOfABoard(t *testing.T) {
 
 func TestSecondBoard_HasTheDateThatWasAgreed(t *testing.T) {
 	k := newKiteClub(t, "board", "Board of 18 December 2020", secondBoardAgenda, "f4")
-	k.hold(meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-02-03"}})
+	k.hold(meeting.NextDateSet{Date: "2021-02-03"})
 	k.Press("f4", "f4", "f4", "f4")
 
 	k.Assert(k.last().Info.Title == "Board of 3 February 2021", "the title is %q", k.last().Info.Title)
@@ -226,7 +226,7 @@ func TestSecondBoard_HasTheDateThatWasAgreed(t *testing.T) {
 
 func TestSecondBoard_FromItsTypeHasTheAgreedDateAndLastHour(t *testing.T) {
 	k := newKiteClub(t, "board", "Flyers of December", "Date: 18 December 2020, 7 pm\n"+secondBoardAgenda, "f4")
-	k.hold(meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-02-03"}})
+	k.hold(meeting.NextDateSet{Date: "2021-02-03"})
 	k.WaitMinutes(20 * 60)
 	k.Press("+", "board", "enter").Paste(secondBoardAgenda)
 	k.Press("f4", "f4")
@@ -238,7 +238,7 @@ func TestSecondBoard_FromItsTypeHasTheAgreedDateAndLastHour(t *testing.T) {
 
 func TestSecondBoard_KeepsThePauseBetweenItsDays(t *testing.T) {
 	k := newKiteClub(t, "board", "Flyers' meeting", "1. Welcome\n2. Field\n3. Fair", "f4")
-	k.record(meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: k.last().Items[2].ID, Slot: meeting.Slot{Day: 2}}}})
+	k.record(meeting.ProgrammeSet{Items: []meeting.ItemSlot{{Item: k.last().Items[2].ID, Day: 2}}})
 	k.hold()
 	k.Press("f4", "f4", "f4", "15 Jan 2021", "f4")
 
@@ -249,7 +249,7 @@ func TestSecondBoard_KeepsThePauseBetweenItsDays(t *testing.T) {
 func TestSecondBoard_KeepsACarriedItemConfidentialUnderItsOwnName(t *testing.T) {
 	for _, keys := range [][]string{{"f4"}, {"+", "board", "enter"}} {
 		k := newKiteClub(t, "board", "Flyers' meeting", secondBoardAgenda, "f4")
-		k.hold(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "staff", Name: "Staff", Type: meeting.Other}},
+		k.hold(meeting.ItemInserted{ID: "staff", Name: "Staff", Type: meeting.Other},
 			meeting.ConfidentialitySet{Item: "staff", Confidential: true})
 		k.Press(keys...).Paste("Date: 15 January 2021, 7 pm\n1. Welcome\n2. Staff\n3. Fair")
 		k.Press("f4", "f4")

@@ -39,7 +39,7 @@ func TestCarriedOverSuffix_IsLeftOutOfApproval(t *testing.T) {
 	for l, item := range map[meeting.Language]string{
 		"": "Thông qua biên bản ngày 03/3/2020", meeting.Britain: "Minutes of 3 March 2020",
 	} {
-		unreached := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "late", Name: item, Type: meeting.LastTime}}
+		unreached := meeting.ItemInserted{ID: "late", Name: item, Type: meeting.LastTime}
 		h := openingWith(t, l, "Pumps").Begin(1).Record(unreached, meeting.Closed{Draft: true})
 		next := meetingFollowing(t, h.M)
 		at := slices.IndexFunc(next.Items, func(it *meeting.Item) bool { return strings.HasPrefix(it.Name, item+" (") })

@@ -139,7 +139,7 @@ func TestSpeakers_ParseTimeLimitInMinutes(t *testing.T) {
 func TestSpeakers_EndingSpeechSelectsNext(t *testing.T) {
 	s := story.Open(t,
 		append(story.SpeakersQueued(),
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}}))
+			meeting.SpeechQueued{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}))
 	s.Show(ui.SpeakersScreen).Press("home", "enter", "enter", "enter")
 	s.Assert(s.M().Speaking() != nil && s.M().Speaking().ID != "s1",
 		"the next speech did not begin: %+v", s.M().Speaking())
@@ -166,7 +166,7 @@ func TestSpeakers_RestartSelectsCurrentSpeaker(t *testing.T) {
 func TestSpeakers_RoomViewNamesGuestInvitedByJobTitle(t *testing.T) {
 	_, roomPicture := story.OpenWithRoom(t, append(story.Begun(5, 5),
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Lãnh đạo Bộ Tư pháp"},
+			ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Lãnh đạo Bộ Tư pháp",
 		},
 		meeting.SpeechBegun{Speech: "s1"}))
 	got := strings.Join(strings.Fields(roomPicture().String()), " ")

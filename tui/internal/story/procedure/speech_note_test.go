@@ -17,7 +17,7 @@ const speechAction = "Action: Priya Nair to send the accounts by 10 January 2027
 // duringSpeech returns a committee in which a member is speaking.
 func duringSpeech(t *testing.T) *story.Story {
 	t.Helper()
-	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Joan Whitby"}}
+	speech := meeting.SpeechQueued{ID: "s1", Speaker: "Joan Whitby"}
 	s := storytest.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, speech, meeting.SpeechBegun{Speech: "s1"})
 	s.Restart(s.ManualTimers)
 	return s.Show(ui.SpeakersScreen)

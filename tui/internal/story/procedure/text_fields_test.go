@@ -149,7 +149,7 @@ func isReplaced(t *testing.T, m *meeting.Meeting) bool {
 func isRenamed(_ *testing.T, m *meeting.Meeting) bool {
 	guest := meeting.Guest{ID: "namesake", Person: meeting.Person{Name: fieldMarker}}
 	draft := revise.New(m, "")
-	draft.Entries = append(draft.Entries, meeting.Entry{Step: meeting.Step{Body: meeting.GuestAdded{Guest: guest}}})
+	draft.Entries = append(draft.Entries, meeting.Entry{Body: meeting.GuestAdded{Guest: guest}})
 	return draft.Rename(revise.Rename{Old: fieldMarker, New: "x"})
 }
 

@@ -139,10 +139,10 @@ func TestTidy_OffersNamesAfterCapitalsOnceClosed(t *testing.T) {
 func TestTidy_WritesOutNamesInSpeechesAndActions(t *testing.T) {
 	t.Parallel()
 	h := awardsConference(t, lang.Vietnamese).Record(
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Bà Mai"}},
+		meeting.SpeechQueued{ID: "s", Speaker: "Bà Mai"},
 		meeting.SpeechBegun{Speech: "s"},
 		meeting.SpeechNoted{Speech: "s", Note: "Cần hỏi Vụ PLQT.", Markup: true}, meeting.SpeechEnded{Speech: "s"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", Text: "Gửi số liệu cho Vụ PLQT."}})
+		meeting.ActionGiven{ID: "d", Text: "Gửi số liệu cho Vụ PLQT."})
 	s := tidy(openDraft(h).Story).Press("space", "enter")
 	storytest.WantText(t, textOf(s.M(), "minutes", "follow-ups", "conclusions"),
 		"Cần hỏi Vụ Pháp luật quốc tế.", "cho Vụ Pháp luật quốc tế", "!PLQT")

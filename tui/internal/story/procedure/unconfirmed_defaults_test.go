@@ -105,7 +105,7 @@ func holdWithoutConfirming(t *testing.T, opened []meeting.Body) *meeting.Meeting
 		storytest.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
 	}
 	storytest.TryToRecord(m, meeting.ResultStated{
-		ID: "motion", Question: "Buy a kettle", Statement: meeting.Statement{Word: meeting.WordAgreed},
+		ID: "motion", Question: "Buy a kettle", Word: meeting.WordAgreed,
 	})
 	for i, election := range m.Elections {
 		nominee := meeting.NewNominee{ID: election.ID + "-n", Unit: story.MemberID(i)}
@@ -197,8 +197,8 @@ func TestTotals_MayLeaveOutPapersAndMethod(t *testing.T) {
 	chair := bodies[0].(meeting.Created).Elections[0]
 	chair.Rule.Method = meeting.SecretTotals
 	bodies = append(bodies, meeting.ElectionChanged{NewElection: chair},
-		meeting.Nominated{Election: chair.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
-		meeting.Nominated{Election: chair.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: chair.ID, ID: "a", Unit: story.MemberID(0)},
+		meeting.Nominated{Election: chair.ID, ID: "b", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: chair.ID}, meeting.RoundOpened{ID: "r", Election: chair.ID})
 	for _, c := range []struct {
 		issued   []string
@@ -232,8 +232,8 @@ func openTotals(t *testing.T, kind meeting.Template, style meeting.MinutesStyle)
 	election.Rule.Quota, election.Rule.Marks, election.Rule.Strict = 1, 1, true
 	teller := meeting.Officer{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Tess"}}
 	bodies = append(bodies, meeting.ElectionChanged{NewElection: election}, meeting.OfficerAdded{Officer: teller},
-		meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
-		meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: election.ID, ID: "a", Unit: story.MemberID(0)},
+		meeting.Nominated{Election: election.ID, ID: "b", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: election.ID}, meeting.RoundOpened{ID: "r", Election: election.ID})
 	return story.OpenIn(t, lang.English, bodies).Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s")
 }
@@ -342,7 +342,7 @@ func TestMinutes_PrintWhatWasEnteredAboutVotes(t *testing.T) {
 		}
 		s := story.OpenIn(t, lang.English, append(bodies, meeting.RoundOpened{
 			ID: "r", Question: "Both", Rule: &rule, Together: []meeting.ID{"a", "b"},
-			Motion: meeting.Motion{Mover: "Ann B", Seconder: "Ann C"},
+			Mover: "Ann B", Seconder: "Ann C",
 		}))
 		wantPrinted(t, s, "Ann B, seconded by Ann C, moved the following as a consent agenda:")
 	})

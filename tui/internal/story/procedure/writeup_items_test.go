@@ -68,7 +68,7 @@ func TestWriteUp_MovesAwardFromRollCallToVoting(t *testing.T) {
 	t.Parallel()
 	s := openWriteUp(t, append(story.Begun(5, 5),
 		meeting.Nominated{
-			Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)},
+			Election: story.MinistryAward, ID: "n", Unit: story.MemberID(1),
 		},
 		meeting.NominationsClosed{Election: story.MinistryAward},
 		meeting.ResultStated{ID: "r", Election: story.MinistryAward, Winners: []meeting.ID{"n"}}))

@@ -64,7 +64,7 @@ func TestBallotBox_OfRunOffShowsOnlyTiedCandidates(t *testing.T) {
 
 func TestAgendaSlide_NumbersItemsAsMinutesDo(t *testing.T) {
 	t.Parallel()
-	pause := meeting.ItemSlot{Item: story.ItemID(2), Slot: meeting.Slot{ProgrammeOnly: true}}
+	pause := meeting.ItemSlot{Item: story.ItemID(2), ProgrammeOnly: true}
 	bodies := append(story.Begun(5, 5), meeting.ProgrammeSet{Items: []meeting.ItemSlot{pause}},
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	s := story.OpenMirrored(t, bodies)

@@ -138,7 +138,7 @@ func TestCeremony_PreparedHeadsCanBeCorrectedFirst(t *testing.T) {
 	t.Parallel()
 	heads := &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Number: "25/QĐ-BTP"}
 	s := story.Open(t, append(withCeremony(story.Begun(5, 5)),
-		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Heads: heads}}, meeting.ItemBegun{Item: story.ItemID(2)}))
+		meeting.CeremonyPrepared{Heads: heads}, meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Press("f4", "down", "enter").Want("Bạch Quốc An")
 	s.FirstField()
 	s.Press("shift+tab", "ctrl+u", "2022", "ctrl+s")
@@ -150,7 +150,7 @@ func TestCeremony_PreparedHeadsCanBeCorrectedFirst(t *testing.T) {
 func atDirections(prepared ...string) []meeting.Body {
 	bodies := withCeremony(story.Begun(5, 5))
 	if len(prepared) > 0 {
-		bodies = append(bodies, meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: prepared}})
+		bodies = append(bodies, meeting.CeremonyPrepared{Directions: prepared})
 	}
 	return append(bodies, meeting.ItemBegun{Item: story.ItemID(3)})
 }

@@ -45,7 +45,7 @@ func TestRoom_LongRollShowsPageOfMemberJustMarked(t *testing.T) {
 	bodies := story.Created(5)
 	for i := range 120 {
 		id := meeting.ID("m" + strconv.Itoa(i))
-		bodies = append(bodies, meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: id, Name: "Tổ Mây " + strconv.Itoa(i)}})
+		bodies = append(bodies, meeting.UnitAdded{ID: id, Name: "Tổ Mây " + strconv.Itoa(i)})
 	}
 	story.OpenMirrored(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(1)},
 		meeting.UnitsMarked{Units: []meeting.ID{"m100"}, Status: meeting.Present})).Want("Tổ Mây 100")

@@ -13,7 +13,7 @@ import (
 func TestCount_VoteAgainstMovesNoNameOrBar(t *testing.T) {
 	h := storytest.ElectionAgenda(t, lang.English).Begin(1, 2)
 	election := h.Election(1).ID
-	h.Record(meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(2)}},
+	h.Record(meeting.Nominated{Election: election, ID: "n1", Unit: story.MemberID(2)},
 		meeting.NominationsClosed{Election: election})
 	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.SecretPapers),
 		meeting.PapersIssued{Round: "r1", Issued: 12})

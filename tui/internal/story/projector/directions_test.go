@@ -164,7 +164,7 @@ func TestDirections_IncludeStoredNoteOnAddress(t *testing.T) {
 func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	t.Parallel()
 	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
-		Guest: meeting.Guest{ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"}},
+		ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"},
 	})
 	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Đặng Văn Mẫu" })
 	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter")

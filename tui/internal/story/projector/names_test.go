@@ -24,9 +24,9 @@ func addressSlides(t *testing.T) (slides []roomview.Picture) {
 		it := &s.Items[2]
 		it.Name, it.Who, it.Type = "Phát biểu của "+guest.String()+" Bộ Mây", guest.String(), meeting.Directing
 	})
-	item = append(item, meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
+	item = append(item, meeting.GuestAdded{ID: "g9", Person: guest},
 		meeting.ItemBegun{Item: story.ItemID(3)})
-	queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: guest.String()}}
+	queued := meeting.SpeechQueued{ID: "s1", Speaker: guest.String()}
 
 	for _, bodies := range [][]meeting.Body{item, append(item, queued, meeting.SpeechBegun{Speech: "s1"})} {
 		p, _ := story.Open(t, bodies).App.RoomPicture()

@@ -144,7 +144,7 @@ func TestRollCallVote_UncalledMembersDoNotAbstain(t *testing.T) {
 
 func TestAutoScene_DefersEventsDuringSpeech(t *testing.T) {
 	speech := func(id meeting.ID, during ...meeting.Body) []meeting.Body {
-		queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: "Thanh tra Bộ", Seconds: 300}}
+		queued := meeting.SpeechQueued{ID: id, Speaker: "Thanh tra Bộ", Seconds: 300}
 		return slices.Concat([]meeting.Body{queued, meeting.SpeechBegun{Speech: id}}, during,
 			[]meeting.Body{meeting.SpeechEnded{Speech: id}})
 	}

@@ -58,7 +58,7 @@ func TestSlideTheme_NeedsMoreThanSixteenColours(t *testing.T) {
 }
 
 func TestSlideTheme_EnglishConferenceIsRed(t *testing.T) {
-	pledge := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "pledge", Name: "Pledge", Type: meeting.Pledging}}
+	pledge := meeting.ItemInserted{ID: "pledge", Name: "Pledge", Type: meeting.Pledging}
 	s := story.Open(t, append(story.InEnglish(t, story.Begun(5, 5)), pledge)).Press("f9")
 	s.Assert(hasRedBackground(s), "the slide is not red")
 }

@@ -239,8 +239,8 @@ func (s *session) planMotions() (bodies []meeting.Body) {
 		v.rule.weighted = s.plan.weighted
 		s.submitted = append(s.submitted, v)
 		bodies = append(bodies, meeting.MotionSubmitted{
-			Item:       s.plan.items[item].ID,
-			Submission: meeting.Submission{ID: s.newID(), Question: v.subject, Rule: v.rule.forProgram()},
+			Item: s.plan.items[item].ID,
+			ID:   s.newID(), Question: v.subject, Rule: v.rule.forProgram(),
 		})
 	}
 	return bodies

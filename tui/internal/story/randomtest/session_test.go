@@ -78,8 +78,8 @@ func (in input) String() string {
 
 func newSession(t *testing.T, seed uint64, covered *sync.Map) *session {
 	s := &session{
-		model: model{item: -1, confidential: map[int]bool{}},
-		dice:  dice{rand.New(rand.NewPCG(seed, 0))}, seed: seed, covered: covered,
+		item: -1, confidential: map[int]bool{},
+		dice: dice{rand.New(rand.NewPCG(seed, 0))}, seed: seed, covered: covered,
 		record: &meeting.Meeting{}, reported: map[string]bool{}, keyTrials: newKeyTrials(seed),
 		Story: &story.Story{T: t, Backend: story.NewBackend(), Clock: &story.Clock{}},
 	}

@@ -24,8 +24,8 @@ func CommitteeElection(candidates int) []meeting.Body {
 	})
 	for i := range candidates {
 		bodies = append(bodies, meeting.Nominated{
-			Election:   story.MinistryAward,
-			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + string(rune('1'+i))), Unit: story.MemberID(i + 1)},
+			Election: story.MinistryAward,
+			ID:       meeting.ID("x" + string(rune('1'+i))), Unit: story.MemberID(i + 1),
 		})
 	}
 	return append(bodies, meeting.NominationsClosed{Election: story.MinistryAward})

@@ -59,7 +59,7 @@ func PrintedMinutes(s *story.Story) string { return fmt.Sprint(paper.Minutes(s.M
 // the label that lists all types of group, and the demo's title.
 func CheckNoMatch(t *testing.T, forbidden *regexp.Regexp, where, content string) {
 	t.Helper()
-	for _, line := range strings.Split(ansi.Strip(content), "\n") {
+	for line := range strings.SplitSeq(ansi.Strip(content), "\n") {
 		for _, named := range []lang.Text{text.NewEmulationGroup, text.HomeDemo.Label} {
 			line = strings.ReplaceAll(line, named[lang.Vietnamese], "")
 		}

@@ -34,7 +34,7 @@ func ReportByHead() []meeting.Body {
 	head := meeting.Person{Honorific: "ông", Name: "Nguyễn Văn Giáp", Office: "Vụ trưởng"}
 	bodies := story.WithSetup(AtReport(), func(s *meeting.Setup) { s.Officers[0].Person = head })
 	return slices.Insert(bodies, 1,
-		meeting.Body(meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: head}}))
+		meeting.Body(meeting.ClusterHeadsNamed{Head: head}))
 }
 
 // ConciseStyle changes the style of the minutes to concise.
@@ -75,7 +75,7 @@ func BuildMeeting(tb testing.TB, bodies []meeting.Body) *meeting.Meeting {
 func TypedText(item meeting.ID, lines ...string) meeting.MinutesEdited {
 	key := meeting.TypedTextKey("t1")
 	return meeting.MinutesEdited{
-		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+		Entries: []meeting.EntryEdit{{Key: key, Lines: lines}},
 		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
 	}
 }

@@ -59,16 +59,16 @@ func Present(ranges ...int) meeting.UnitsMarked {
 // Proxy returns the event by which the member with the number principal
 // appoints holder as proxy.
 func Proxy(principal int, holder meeting.Party, instructed ...meeting.Instruction) meeting.Body {
-	return meeting.HoldingGiven{Holding: meeting.Holding{
+	return meeting.HoldingGiven{
 		ID: meeting.ID("h" + strconv.Itoa(principal)), Route: meeting.ByProxy, People: 1, Votes: 1,
 		Principal: meeting.Party{Unit: story.MemberID(principal)}, Holder: holder, Instructed: instructed,
-	}}
+	}
 }
 
 // MeetingOfFlatOwners returns a meeting of the owners of 60 flats, of which 34 are represented.
 // The owner of flat 19 holds four proxies, and a tenant holds three.
 func MeetingOfFlatOwners(rounding meeting.Rounding) []meeting.Body {
-	areas := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.FloorArea, Rounding: rounding}}
+	areas := meeting.VotesWeighted{Measure: meeting.FloorArea, Rounding: rounding}
 	for _, size := range []struct {
 		flats      int
 		hundredths meeting.Stake

@@ -17,7 +17,7 @@ const Roof = "That the roof be replaced"
 func FiveOwners(language meeting.Language, instruction tally.Mark) []meeting.Body {
 	created := NumberedPeople(5, "Owner %d", language, tally.Fraction{Num: 1, Den: 5})
 	created.Items[1].Name, created.Items[1].Type = "Resolutions", meeting.Other
-	weights := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Percentage}}
+	weights := meeting.VotesWeighted{Measure: meeting.Percentage}
 	for i, u := range created.Units {
 		created.Units[i].Representative = meeting.Person{Name: u.Name, Office: "Flat " + strconv.Itoa(i+1)}
 		weights.Stakes = append(weights.Stakes, meeting.MemberStake{Unit: u.ID, Stake: 20 * meeting.WholeStake})

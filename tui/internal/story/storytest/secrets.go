@@ -34,18 +34,18 @@ func ClosedSessionEvents() []meeting.Body {
 	outline.Items[4].Level = 2
 	return append(story.Begun(5, 5),
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
-		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "sub", Name: "zqx mục", Type: meeting.Other}, Before: "i5"},
+		meeting.ItemInserted{ID: "sub", Name: "zqx mục", Type: meeting.Other, Before: "i5"},
 		outline, meeting.ItemBegun{Item: item},
 		meeting.MinutesEdited{
-			Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: []string{"zqx ghi"}}}},
+			Entries: []meeting.EntryEdit{{Key: key, Lines: []string{"zqx ghi"}}},
 			Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
 		},
 		meeting.ItemBegun{Item: "sub"},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "zqx Lan", Topic: "zqx ý"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "zqx Lan", Topic: "zqx ý"},
 		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechEnded{Speech: "s1"},
 		meeting.DecisionMade{ID: "d2", Text: "zqx khiển trách"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", By: "zqx", Text: "zqx gửi", Owner: "zqx"}},
-		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "zqx An"}},
+		meeting.ActionGiven{ID: "a1", By: "zqx", Text: "zqx gửi", Owner: "zqx"},
+		meeting.Nominated{Election: story.MinistryAward, ID: "n1", Name: "zqx An"},
 		meeting.RoundOpened{ID: "r1", Question: "zqx hỏi", Rule: story.HandsRule()},
 		meeting.MotionLeft{Round: "r1", State: meeting.PutOff},
 	)
@@ -96,7 +96,7 @@ func NewWatchedSession(t testing.TB) *WatchedSession {
 	election := story.Conference(5).Elections[0]
 	election.Rule.Sealed = true
 	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.ElectionChanged{NewElection: election},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}}),
+		meeting.SpeechQueued{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}),
 		func(o *tui.Options) { o.RoomPublisher = window })
 	s.Resize(120, 40)
 	g := &WatchedSession{

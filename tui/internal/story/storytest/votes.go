@@ -13,7 +13,7 @@ import (
 func HoldElection(m *meeting.Meeting, election *meeting.Election) {
 	for _, u := range m.Units[:2] {
 		TryToRecord(m, meeting.Nominated{
-			Election: election.ID, NewNominee: meeting.NewNominee{ID: election.ID + "-" + u.ID, Unit: u.ID},
+			Election: election.ID, ID: election.ID + "-" + u.ID, Unit: u.ID,
 		})
 	}
 	round := election.ID + "-round"

@@ -83,8 +83,10 @@ func TestEditedResults_IgnoreOnlyCaseAndPunctuation(t *testing.T) {
 	c := newEditingCase(t, vietnameseCase)
 	c.record(meeting.EditToListDecisions())
 	for _, key := range []meeting.EntryKey{"vote/m", entrykey.DecisionsListing} {
-		e := meeting.EntryEdit{Key: key}
-		e.Was = entryOf(c.M(), key).GeneratedLines
+		e := meeting.EntryEdit{
+			Key: key,
+			Was: entryOf(c.M(), key).GeneratedLines,
+		}
 		for with, differs := range map[string]bool{"500, TRIỆU": false, "500 triều": true, "5,00 triệu": true} {
 			e.Lines = strings.Split(strings.Replace(strings.Join(e.Was, "\n"), "500 triệu", with, 1), "\n")
 			m := c.with(meeting.MinutesEdited{Entries: []meeting.EntryEdit{e}})

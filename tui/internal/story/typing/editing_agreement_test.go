@@ -159,7 +159,7 @@ func TestHandover_ComparesSignedEditsAndFormalCorrections(t *testing.T) {
 	c.record(meeting.Closed{Draft: true})
 	c.record(paper.Sign(c.M())...)
 	c.record(meeting.FormallyCorrected{
-		FormalCorrection: meeting.FormalCorrection{Text: "The sum was 650", Reason: "Typo", By: "Ida Quill"},
+		Text: "The sum was 650", Reason: "Typo", By: "Ida Quill",
 	})
 
 	c.Resize(100, 40)
@@ -171,7 +171,7 @@ func TestTidying_CorrectsNoMotion(t *testing.T) {
 	t.Parallel()
 	const motion = "Lập tổ quỹ gồm Hà Thị Cúc và kế toán"
 	c, guest := newEditingCase(t, vietnameseCase), meeting.Person{Honorific: "bà", Name: "Hà Thị Cúc"}
-	c.record(append(carriedMotion("n", motion), meeting.GuestChanged{Guest: meeting.Guest{ID: "g1", Person: guest}})...)
+	c.record(append(carriedMotion("n", motion), meeting.GuestChanged{ID: "g1", Person: guest})...)
 
 	c.edit("Zeta").Choose(text.TidyName).Press("enter", "ctrl+z", "ctrl+y", "esc")
 	wantPrinted(t, c.Story, 1, "gồm bà Hà Thị Cúc")

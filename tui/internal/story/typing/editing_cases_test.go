@@ -133,7 +133,7 @@ func TestTownshipBoard_NextMeetingNeedsNoStandardEdit(t *testing.T) {
 	s.Assert(m.Phase() == meeting.Planned, "no meeting was created")
 	s.Advance(m.Info.Start.Sub(s.Now()))
 	s.Backend.Record(t, s.MeetingIDs()[1], s.Clock, meeting.ItemBegun{Item: m.Items[0].ID},
-		meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2027-02-15"}}, meeting.Closed{Draft: true})
+		meeting.NextDateSet{Date: "2027-02-15"}, meeting.Closed{Draft: true})
 	wantPrinted(t, s, 0, "called to order", "will be held on", "was adjourned", "Secretary", "clerk's report")
 	wantPrinted(t, s, 1, "Clerk: Lena Brook.", "| Clerk<br>", "Venue:")
 	s.Restart(func(o *tui.Options) { o.MeetingID, o.Lang = s.MeetingIDs()[1], lang.English })
@@ -283,7 +283,7 @@ func TestClosedMinutes_SurviveRandomEdits(t *testing.T) {
 
 func TestRenumberedHeading_IsRenamedWithoutItsNumber(t *testing.T) {
 	t.Parallel()
-	pause := meeting.ItemSlot{Item: story.ItemID(2), Slot: meeting.Slot{ProgrammeOnly: true}}
+	pause := meeting.ItemSlot{Item: story.ItemID(2), ProgrammeOnly: true}
 	bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
 		meeting.ProgrammeSet{Items: []meeting.ItemSlot{pause}}, meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.Closed{Draft: true})

@@ -30,8 +30,10 @@ func mustRecord(t *testing.T, m *meeting.Meeting, bodies ...meeting.Body) {
 
 // addedLine returns an edit that adds a line to a generated passage of m.
 func addedLine(m *meeting.Meeting, key meeting.EntryKey) meeting.MinutesEdited {
-	e := meeting.EntryEdit{Key: key}
-	e.Was = entryOf(m, key).GeneratedLines
+	e := meeting.EntryEdit{
+		Key: key,
+		Was: entryOf(m, key).GeneratedLines,
+	}
 	e.Lines = append(slices.Clip(e.Was), "Hooray.")
 	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{e}}
 }
@@ -112,7 +114,7 @@ func TestEditedAnnex_IsFollowedByArrival(t *testing.T) {
 func TestDeletedResult_ReturnsWithItsAnnex(t *testing.T) {
 	t.Parallel()
 	m := meetingWithAnnexedResult(t, lang.Vietnamese)
-	deletion := meeting.EntryEdit{Key: "vote/r1", EntryWording: meeting.EntryWording{Omit: true}}
+	deletion := meeting.EntryEdit{Key: "vote/r1", Omit: true}
 	mustRecord(t, m, meeting.MinutesEdited{Entries: []meeting.EntryEdit{deletion}})
 	recount(t, m)
 	wantAnnexed(t, m, "annex/vote/r1/result")
@@ -121,7 +123,7 @@ func TestDeletedResult_ReturnsWithItsAnnex(t *testing.T) {
 func TestDeletedResult_HasNoteOnItsCorrectionOnce(t *testing.T) {
 	t.Parallel()
 	deletion := meeting.MinutesEdited{Entries: []meeting.EntryEdit{
-		{Key: "vote/r1", EntryWording: meeting.EntryWording{Omit: true}},
+		{Key: "vote/r1", Omit: true},
 	}}
 	forEditingCases(t, 8, func(c editingCase) {
 		for _, isDeletedFirst := range []bool{true, false} {
@@ -177,9 +179,9 @@ func TestEditedApologies_AreFollowedByArrivalOfGuest(t *testing.T) {
 func TestEditedAttendance_IsFollowedByReplacedHeadCount(t *testing.T) {
 	t.Parallel()
 	m := storytest.BuildMeeting(t, story.Committee(5))
-	mustRecord(t, m, meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 55}})
+	mustRecord(t, m, meeting.AttendanceCounted{Members: 55})
 	mustRecord(t, m, addedLine(m, "head/attendance"),
-		meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 55, Present: 41}})
+		meeting.AttendanceCounted{Members: 55, Present: 41})
 	storytest.WantInDocument(t, paper.Minutes(m), recordNowSays[lang.English], "41")
 }
 

@@ -39,7 +39,7 @@ var (
 
 func carriedMotion(id meeting.ID, words string, between ...meeting.Body) []meeting.Body {
 	opened := meeting.RoundOpened{ID: id, Question: words, Rule: story.HandsRule()}
-	carried := meeting.ResultStated{Round: id, Statement: meeting.Statement{Word: meeting.WordCarried}}
+	carried := meeting.ResultStated{Round: id, Word: meeting.WordCarried}
 	return slices.Concat([]meeting.Body{opened}, between, []meeting.Body{carried})
 }
 

@@ -159,7 +159,7 @@ func TestIncludedReport_FollowsItsItemIntoClosedSession(t *testing.T) {
 	s := chooseReport(story.Open(t, storytest.AtReport()), annualReport).Press("esc")
 	item := s.M().RunningItem().ID
 	lines := meeting.ProgrammeSet{
-		Items: []meeting.ItemSlot{{Item: item, Slot: meeting.Slot{Lines: []string{"Mất quỹ"}}}},
+		Items: []meeting.ItemSlot{{Item: item, Lines: []string{"Mất quỹ"}}},
 	}
 	bodies := slices.Insert(storytest.AtReport(), 1, meeting.Body(lines))
 	for _, step := range s.M().Trail()[len(storytest.AtReport()):] {

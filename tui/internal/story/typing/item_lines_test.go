@@ -92,7 +92,7 @@ func TestItemLine_WarnsOnceRecordDiffers(t *testing.T) {
 	lines := []string{"Apologies: Alma Reed", "Next meeting: 3 March 2021"}
 	board := storytest.Sitting{T: t, M: typeUnderHeading(t, "Apologies", lines...).M()}
 	m := board.Copy().Record(storytest.MarkPresent(1),
-		meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-04-07"}}).M
+		meeting.NextDateSet{Date: "2021-04-07"}).M
 
 	storytest.WantText(t, textUnderItem(m, 2), lines...)
 	storytest.WantText(t, storytest.PlainText(paper.Minutes(m)), "7 April 2021")
@@ -148,7 +148,7 @@ func TestNextMeetingLine_IsNotReadUnderReportOrSubItem(t *testing.T) {
 	const line, sentence = "Next meeting: 3 March 2021", "The next meeting is on 3 March."
 	board := preparedBoard(t, "1. Hall committee report", "2. Any other business", "a) Garden committee",
 		"b) Date of next meeting", "3. Close")
-	board.Record(meeting.NextDateSet{NextDate: meeting.NextDate{Date: "2021-04-07"}})
+	board.Record(meeting.NextDateSet{Date: "2021-04-07"})
 
 	for i, isRead := range []bool{false, true, false, true} {
 		for _, typed := range []string{line, sentence} {

@@ -144,7 +144,7 @@ func TestPaste_LeavesOutNotesWithoutMeeting(t *testing.T) {
 func TestLine_KeepsSentenceThatFailsToSave(t *testing.T) {
 	t.Parallel()
 	speech := []meeting.Body{
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Cy Cedar"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Cy Cedar"},
 		meeting.SpeechBegun{Speech: "s1"},
 	}
 	for _, events := range [][]meeting.Body{nil, speech} {

@@ -99,7 +99,7 @@ func TestEditor_RecoversTextAfterKill(t *testing.T) {
 // Earlier versions kept the draft of an item's note under its own key.
 func TestEditor_RecoversDraftsOfNotes(t *testing.T) {
 	t.Parallel()
-	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Khách mời"}}
+	speech := meeting.SpeechQueued{ID: "s1", Speaker: "Khách mời"}
 	s := story.Open(t, append(storytest.AtReport(), meeting.ItemNoted{Item: story.ItemID(2), Note: "Cũ"}, speech))
 	s.Show(ui.SpeakersScreen).Press("ctrl+n", "Lời phát biểu")
 	s.Backend.Drafts[story.MeetingID+"/"+ui.NoteDraftKey(story.ItemID(2))] = []byte("Cũ và mới")

@@ -361,7 +361,7 @@ func TestPrivateNote_IsNeverRecorded(t *testing.T) {
 
 // runningSpeech holds the events that begin a speech.
 var runningSpeech = []meeting.Body{
-	meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Lan"}}, meeting.SpeechBegun{Speech: "s1"},
+	meeting.SpeechQueued{ID: "s1", Speaker: "Lan"}, meeting.SpeechBegun{Speech: "s1"},
 }
 
 func TestPrivateNote_PastedWithTabIsNoTableRow(t *testing.T) {
@@ -422,7 +422,7 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 		"ctrl+z", "ctrl+y", "ctrl+k", "// n", "left", "ctrl+x", "shift+left", "ctrl+n", ". Agreed: w",
 		"Agreed: to:|enter|- p|enter|q", "Agreed: to:|enter|- p|enter|q",
 	}
-	form := meeting.ActionGiven{NewAction: meeting.NewAction{ID: "v1", Text: "Fix it", Owner: "Joan Whitby"}}
+	form := meeting.ActionGiven{ID: "v1", Text: "Fix it", Owner: "Joan Whitby"}
 	for seed := range story.Repeats(40, 400) {
 		s, r := openPage(t, meeting.DecisionMade{ID: "d1", Text: "That it be"}, form), rand.New(rand.NewPCG(seed, 1))
 		var pressed []string

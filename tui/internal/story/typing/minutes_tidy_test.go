@@ -18,11 +18,11 @@ import (
 // and two directions lack capitals or full stops. Its report is running.
 func untidyConference() []meeting.Body {
 	direction := func(id meeting.ID, words string) meeting.Body {
-		return meeting.ActionGiven{NewAction: meeting.NewAction{ID: id, By: "Lãnh đạo Bộ", Text: words}}
+		return meeting.ActionGiven{ID: id, By: "Lãnh đạo Bộ", Text: words}
 	}
 	return append(storytest.AtReport(), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
 		meeting.ItemBegun{Item: story.ItemID(3)},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Bà Mai"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Bà Mai"},
 		meeting.SpeechBegun{Speech: "s1"},
 		meeting.SpeechNoted{Speech: "s1", Note: "đề nghị bình xét cùng đợt cuối năm", Markup: true},
 		meeting.SpeechEnded{Speech: "s1"},

@@ -24,8 +24,8 @@ func openOwnersMeeting(t *testing.T) *story.Story {
 		"201\tBoris Quill\t200", "202\tCara Lind\t150")
 	m := s.M()
 	s.Backend.Record(t, story.MeetingID, s.Clock,
-		meeting.OfficerAdded{Officer: meeting.Officer{ID: "o1", Role: meeting.Chair, Person: m.Units[2].Sent()}},
-		meeting.OfficerAdded{Officer: meeting.Officer{ID: "o2", Role: meeting.Secretary, Person: m.Units[3].Sent()}},
+		meeting.OfficerAdded{ID: "o1", Role: meeting.Chair, Person: m.Units[2].Sent()},
+		meeting.OfficerAdded{ID: "o2", Role: meeting.Secretary, Person: m.Units[3].Sent()},
 		meeting.ItemBegun{Item: m.Items[0].ID})
 	s.Restart()
 	return s.Show(ui.AttendanceScreen).Press("ctrl+a")

@@ -70,7 +70,7 @@ func TestPrivateNote_IsMaskedWhileRoomSeesEditor(t *testing.T) {
 	s.WantNot("cousin", "// .", text.TagPrivate[lang.Vietnamese], text.LinePrivate[lang.Vietnamese])
 
 	s = story.OpenMirrored(t, committeeInSession(
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Lan"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Lan"},
 		meeting.SpeechBegun{Speech: "s1"}))
 	s.Show(ui.SpeakersScreen).Press("ctrl+n", "Agrees.", "enter", "// cousin", "f9")
 	s.Want("Agrees.", hidden)

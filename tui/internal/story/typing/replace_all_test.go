@@ -63,7 +63,7 @@ func TestReplaceAll_IsReversedByOneUndo(t *testing.T) {
 func TestReplaceAll_ReachesHeadsSignatureAndProgramme(t *testing.T) {
 	t.Parallel()
 	bodies := append(story.WithScores(story.Begun(5, 5)), meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Lê Thử"}}},
+		meeting.HeadsAnnounced{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Lê Thử"}},
 		meeting.Closed{Draft: true})
 	k := reviser{s: story.Open(t, bodies).Press("ctrl+f", "esc")}
 	k.replaceAll("Trưởng Cụm", "Cụm trưởng")
@@ -85,8 +85,8 @@ func TestReplaceAll_SplitsNoNumberButCrossesBold(t *testing.T) {
 func TestReplaceAll_MakesNoTermOfRespeltName(t *testing.T) {
 	t.Parallel()
 	c := newEditingCase(t, vietnameseCase)
-	c.record(meeting.GuestChanged{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Hà Thị Thư"}}},
-		meeting.GuestChanged{Guest: meeting.Guest{ID: "g2", Person: meeting.Person{Name: "Tổ văn thư"}}})
+	c.record(meeting.GuestChanged{ID: "g1", Person: meeting.Person{Name: "Hà Thị Thư"}},
+		meeting.GuestChanged{ID: "g2", Person: meeting.Person{Name: "Tổ văn thư"}})
 	c.edit("Zeta").Press("ctrl+f", "Thư", "tab", "Thu", "ctrl+a").Resize(100, 40)
 	c.Want("[✓] Hà Thị [Thư → Thu]", "[ ] Tổ văn [thư → Thu]", "[ ] [Thư → Thu]", "[THƯ → THU] KÝ")
 
@@ -115,10 +115,10 @@ func TestReplaceAll_ReachesOrganisationAwardsSpeechesAndActions(t *testing.T) {
 	info := c.M().Info
 	info.Organisation = "Cụm thi đua Ngành"
 	c.record(c.M().ChangeInfo(info), meeting.DecisionMade{ID: "d", Text: "Lập quỹ Ngành"},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s", Speaker: "Lê Thử", Topic: "Việc Ngành"}},
+		meeting.SpeechQueued{ID: "s", Speaker: "Lê Thử", Topic: "Việc Ngành"},
 		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechEnded{Speech: "s"},
 		meeting.SpeechNoted{Speech: "s", Note: "Khen Ngành"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a", Text: "Báo Ngành", Owner: "Ban Ngành"}},
+		meeting.ActionGiven{ID: "a", Text: "Báo Ngành", Owner: "Ban Ngành"},
 		meeting.Closed{Draft: true})
 	before := everyDocument(t, c.M())
 

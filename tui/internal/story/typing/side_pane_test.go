@@ -93,7 +93,7 @@ func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
 }
 
 func TestNextStep_StopsAtOpenActions(t *testing.T) {
-	review := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "r", Name: "Matters arising", Type: meeting.FollowUp}}
+	review := meeting.ItemInserted{ID: "r", Name: "Matters arising", Type: meeting.FollowUp}
 	events := append(story.Committee(5), storytest.CarriedActions("book the hall"), review,
 		meeting.ItemBegun{Item: "r"})
 	for _, keys := range [][]string{{story.Show(ui.AgendaScreen)}, {story.Show(ui.AgendaScreen), "ctrl+n"}} {

@@ -32,7 +32,7 @@ func fiveVoters(isWeighted bool) []meeting.Body {
 	if !isWeighted {
 		return story.Committee(5)
 	}
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i, n := range []meeting.Stake{340, 270, 160, 130, 100} {
 		stake := meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake}
 		shares.Stakes = append(shares.Stakes, stake)

@@ -130,7 +130,7 @@ func TestWithdraw_ListsNobodyFromDecidedAward(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Bình xét 01 Giấy khen", "2. Bình xét 01 Bằng khen")
 	h.Begin(1).Nominate(1).Elect(1)
 	open := meeting.Nominated{
-		Election: h.Election(2).ID, NewNominee: meeting.NewNominee{ID: "x", Unit: story.MemberID(9)},
+		Election: h.Election(2).ID, ID: "x", Unit: story.MemberID(9),
 	}
 	s := h.Begin(2).Record(open).Open()
 

@@ -97,9 +97,9 @@ func TestStartForm_ProposesCardsAndTheirVotes(t *testing.T) {
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Present)}.WithSeats(1)
 	rule.Weighted = true
 	bodies := append(storytest.FiveOwners(meeting.Britain, tally.Agree),
-		meeting.ElectionAdded{NewElection: meeting.NewElection{ID: "t", Name: "Warden", Rule: rule}},
-		meeting.Nominated{Election: "t", NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(1)}},
-		meeting.Nominated{Election: "t", NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(2)}},
+		meeting.ElectionAdded{ID: "t", Name: "Warden", Rule: rule},
+		meeting.Nominated{Election: "t", ID: "a", Unit: story.MemberID(1)},
+		meeting.Nominated{Election: "t", ID: "b", Unit: story.MemberID(2)},
 		meeting.NominationsClosed{Election: "t"})
 	open := func() *story.Story {
 		return story.OpenIn(t, lang.English, bodies).Choose(text.RoundOpen.ForMethod(meeting.SecretPapers))

@@ -285,10 +285,11 @@ func TestChoice_OfSeveralOptionsSaysHowMany(t *testing.T) {
 func TestChoice_RewordedResultKeepsHerWords(t *testing.T) {
 	t.Parallel()
 	m := choosing(t, lang.English, "board", "Roof", "Lark", "Keystone").Press("3", "enter", "2", "f4", "ctrl+y").M()
-	reworded := meeting.EntryEdit{Key: meeting.VoteKey(m.Rounds[0].ID), EntryWording: meeting.EntryWording{
+	reworded := meeting.EntryEdit{
+		Key:   meeting.VoteKey(m.Rounds[0].ID),
 		Was:   []string{"Show of hands for 1 choice. Votes: Lark 3, Keystone 2.", "**Lark was chosen.**"},
 		Lines: []string{"The Board preferred Lark."},
-	}}
+	}
 	h := (&storytest.Sitting{T: t, M: m}).Record(meeting.MinutesEdited{Entries: []meeting.EntryEdit{reworded}})
 
 	s := h.Open()

@@ -20,7 +20,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
 	s.Show(ui.AgendaScreen).Press("enter").FinishItem().Show(ui.NominationsScreen).Sign("+")
-	for _, candidate := range strings.Fields("A B C D E F G") {
+	for candidate := range strings.FieldsSeq("A B C D E F G") {
 		storytest.PickEach(s, "Ứng Viên "+candidate)
 		s.Press("ctrl+y", "enter") // not a shareholder, and no proposer
 	}
@@ -114,10 +114,10 @@ func TestWeightedBallot_CarriesSpecialMajority(t *testing.T) {
 	registerShareholders(s)
 	s.Show(ui.AgendaScreen).Press("enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "bo phieu kin")
 	s.Answer(text.MajorityLabel, "65%").Press("ctrl+s", "ctrl+s")
-	for _, card := range strings.Fields("1 24 25 3") {
+	for card := range strings.FieldsSeq("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")
 	}
-	for _, card := range strings.Fields("4 5 6 7 8 9 11 13 14") {
+	for card := range strings.FieldsSeq("4 5 6 7 8 9 11 13 14") {
 		s.Press(card, "enter", "-", "enter")
 	}
 	s.Declare()

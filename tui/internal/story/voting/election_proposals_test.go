@@ -24,7 +24,7 @@ func TestElection_ReplacesMotionOfItsItem(t *testing.T) {
 		s.Items[1].Name, s.Items[1].Type = "Appointment of a convenor", meeting.Other
 	})
 	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.Nominated{Election: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: "chair", ID: "n", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: "chair"},
 		meeting.ResultStated{ID: "r", Election: "chair", Winners: []meeting.ID{"n"}}))
 	putsMotion := func(d due.Step) bool { return d.Duty == due.PutMotion }

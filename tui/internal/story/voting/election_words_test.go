@@ -249,7 +249,7 @@ func afterLostElection(t *testing.T, office string, role meeting.Role) *story.St
 	h.Record(meeting.UnitChanged{NewUnit: holder})
 	if role != "" {
 		person := meeting.Person{Name: holder.Name, Office: office}
-		h.Record(meeting.OfficerChanged{Officer: meeting.Officer{ID: meeting.ID(role), Role: role, Person: person}})
+		h.Record(meeting.OfficerChanged{ID: meeting.ID(role), Role: role, Person: person})
 	}
 	return typeLines(atVotes(t, withOpenVote(h.Begin(1, 2), meeting.ShowOfHands, 1, 1)), "2 9").Declare()
 }

@@ -129,7 +129,7 @@ func TestRivalHands_MinutesInventNoVotesAgainst(t *testing.T) {
 }
 
 func TestRivalHands_NeedNoNumberPresent(t *testing.T) {
-	sheet := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}}
+	sheet := meeting.AttendanceCounted{Sheet: true}
 	g := gathering{language: meeting.Britain, more: []meeting.Body{sheet}}
 	s := g.elect(t, meeting.ShowOfHands, tally.Cast, 1, 3)
 	s.Press("20", "enter", "15", "enter", "10", "f4")
@@ -228,14 +228,14 @@ func TestMotion_MoreHandsThanPresentMarkLatecomer(t *testing.T) {
 }
 
 func TestMotion_MoreHandsThanHeadCountRaiseIt(t *testing.T) {
-	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 55, Present: 40}}
+	counted := meeting.AttendanceCounted{Members: 55, Present: 40}
 	s := gathering{language: meeting.Britain, more: []meeting.Body{counted}}.move(t)
 	s.Press("30 12", "f4", "42", "enter")
 	s.Assert(verdictSoFar(s).Names[0].Passes && s.M().HeadCount().Present == 42, "got %+v", s.M().HeadCount())
 }
 
 func TestMotion_EmptyFigureAgainstIsNone(t *testing.T) {
-	sheet := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}}
+	sheet := meeting.AttendanceCounted{Sheet: true}
 	for _, more := range [][]meeting.Body{nil, {sheet}} {
 		g := gathering{language: meeting.Britain, more: more}
 		wantPrinted(g.move(t).Press("6", "enter", "enter", "enter", "enter"), "6 for, none against.")

@@ -52,7 +52,7 @@ func (v voteUnderShare) count(t *testing.T, share string, inFavour int) *story.S
 // countOnlyCandidate is like [voteUnderShare.count] for the first election of h.
 func countOnlyCandidate(h *storytest.Sitting, inFavour int) *story.Story {
 	election := h.M.Elections[0].ID
-	h.Record(meeting.Nominated{Election: election, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+	h.Record(meeting.Nominated{Election: election, ID: "n1", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: election})
 	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.ShowOfHands))
 	votes := []tally.Votes{{Agree: inFavour, Disagree: 12 - inFavour}}

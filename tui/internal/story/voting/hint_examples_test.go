@@ -63,7 +63,7 @@ func commandField(command *text.Command, label lang.Text, keys ...string) func(*
 
 // weightedResult opens the result of a motion among five members with 1,000 shares each.
 func weightedResult(t *testing.T, l lang.Lang) *story.Story {
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i := 1; i <= 5; i++ {
 		stake := meeting.MemberStake{Unit: story.MemberID(i), Stake: 1000 * meeting.WholeStake}
 		shares.Stakes = append(shares.Stakes, stake)

@@ -37,7 +37,7 @@ func TestSpeaker_HonorificFindsMemberOnlyIfSure(t *testing.T) {
 
 func TestSeconder_KnownNameWithParticleStaysInField(t *testing.T) {
 	h := newSitting(t, lang.English, "To approve the accounts")
-	h.Record(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: h.M.Units[0].ID, Name: "Anouk de Sloe"}})
+	h.Record(meeting.UnitChanged{ID: h.M.Units[0].ID, Name: "Anouk de Sloe"})
 	for _, typed := range []string{"Dr de Sloe", "Dr Anouk de Sloe"} {
 		s := atVotes(t, h).Answer(text.SecondedBy, typed).Press("tab")
 		wantTyped(s)
@@ -48,7 +48,7 @@ func TestSeconder_KnownNameWithParticleStaysInField(t *testing.T) {
 func TestOwner_KeepsTypedWordsUnlessSuggestionIsTaken(t *testing.T) {
 	t.Parallel()
 	h := debateSitting(t, lang.English)
-	h.Record(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: h.M.Units[0].ID, Name: "Allen Birch"}})
+	h.Record(meeting.UnitChanged{ID: h.M.Units[0].ID, Name: "Allen Birch"})
 	for _, c := range seeded.Sample([]struct {
 		keys []string
 		want string

@@ -118,9 +118,9 @@ func TestResult_ProposesUsualMethodAfterRecordedVote(t *testing.T) {
 func TestStartForm_TakesTotalOnceForAllElections(t *testing.T) {
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "dai-hoi", "1. Bầu Ban Chấp hành", "2. Bầu Ban Kiểm tra")
 	h.Record(meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(10)}, Status: meeting.Absent})
-	h.Record(meeting.OfficerAdded{Officer: meeting.Officer{
+	h.Record(meeting.OfficerAdded{
 		ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Cao Thị Vải"},
-	}})
+	})
 	s := h.Begin(1).Nominate(1).Open().Press("f4")
 	m := s.Answer(text.BaseLabel, "present").Press("f4").M()
 	for _, rule := range []tally.Rule{m.Rounds[0].Rule, m.Elections[1].Rule.Rule, m.LikelyMotionRule().Rule} {

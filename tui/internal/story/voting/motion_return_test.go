@@ -78,7 +78,7 @@ func TestBringBack_MotionToAdjournDoesNotReturnUnasked(t *testing.T) {
 func TestBringBack_OffersMotionWhoseAmendmentWasDecided(t *testing.T) {
 	amendment := meeting.RoundOpened{ID: "a1", Question: "In oak", Rule: story.HandsRule()}
 	amendment.Amends, amendment.Reads = "r1", "That an oak shed be built"
-	lost := meeting.ResultStated{Round: "a1", Statement: meeting.Statement{Word: meeting.WordLost}}
+	lost := meeting.ResultStated{Round: "a1", Word: meeting.WordLost}
 	s := afterUnfinishedMotion(t, "That a shed be built", amendment, lost).Open()
 	storytest.CreateNext(s, lang.English, "")
 	s.Want("[ ] That a shed be built")

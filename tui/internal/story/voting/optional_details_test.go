@@ -63,7 +63,7 @@ func TestWriteUp_StatesNoTotalThatNobodyGave(t *testing.T) {
 	s.WantMinutes("Present (4)")
 	storytest.WantNotInMinutes(s, "of 5", "uorum")
 
-	total := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 6}}
+	total := meeting.AttendanceCounted{Members: 6}
 	story.Open(t, storytest.AsWriteUp(append(story.Committee(4), apology, total))).WantMinutes("4 of 6 members")
 }
 

@@ -92,7 +92,7 @@ func TestElection_StaysPostponedIfItsSentenceIsReworded(t *testing.T) {
 	t.Parallel()
 	postponed := meeting.ElectionsPostponed{ID: "p1", Elections: []meeting.ID{"chair"}, Item: story.ItemID(4)}
 	reworded := meeting.MinutesEdited{Entries: []meeting.EntryEdit{
-		{Key: "postponed/p1", EntryWording: meeting.EntryWording{Lines: []string{"Left until May."}}},
+		{Key: "postponed/p1", Lines: []string{"Left until May."}},
 	}}
 	s := story.Open(t, append(withElections(), postponed, reworded))
 	s.WantMinutes("Left until May.")
@@ -186,7 +186,7 @@ func TestElection_PostponedBesideConfidentialElectionAreNamed(t *testing.T) {
 		meeting.ElectionsPostponed{ID: "p1", Elections: []meeting.ID{"chair", "treasurer"}},
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
-		meeting.Nominated{Election: "clerk", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}}))
+		meeting.Nominated{Election: "clerk", ID: "n1", Unit: story.MemberID(1)}))
 	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "down", "enter").Declare()
 	s.Assert(len(s.M().Public().Elections) == 2, "the election of the clerk is public")
 	s.WantMinutes("The elections (Convenor and Treasurer) were postponed.")

@@ -19,7 +19,7 @@ func reopenAfterRejection(t *testing.T, l lang.Lang) *story.Story {
 		lang.Text{"1. Bầu Thủ quỹ", "1. Election of Treasurer"}[l]).Begin(1)
 	election := h.Election(1).ID
 	h.Record(meeting.Nominated{
-		Election: election, NewNominee: meeting.NewNominee{ID: "first", Unit: story.MemberID(1)},
+		Election: election, ID: "first", Unit: story.MemberID(1),
 	},
 		meeting.NominationsClosed{Election: election})
 	h.Record(meeting.RoundOpened{ID: "r1", Election: election}.By(h.M, meeting.ShowOfHands), meeting.TotalsEntered{

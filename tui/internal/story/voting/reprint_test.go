@@ -73,7 +73,7 @@ func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
 	withNobody.Rule.Nobody, renamed.Name = meeting.Reopen, "Another name"
 	withdraw := meeting.NomineeRuled{Election: "a", Nominee: "a1", Standing: meeting.Withdrawn}
 	remove := meeting.NomineeRemoved{Election: "a", Nominee: "a2"}
-	late := meeting.Nominated{Election: "a", NewNominee: meeting.NewNominee{ID: "a4", Name: "Late"}}
+	late := meeting.Nominated{Election: "a", ID: "a4", Name: "Late"}
 	for name, c := range map[string]struct {
 		shared bool
 		events []meeting.Body
@@ -108,7 +108,7 @@ func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
 			meeting.RoundOpened{ID: "r1", Election: "a"}, meeting.RoundVoided{Round: "r1", Reason: "too early"},
 		}},
 		"proposer corrected": {events: whileReopened(meeting.NomineeChanged{
-			Election: "a", NewNominee: meeting.NewNominee{ID: "a1", Unit: story.MemberID(1), By: "Somebody"},
+			Election: "a", ID: "a1", Unit: story.MemberID(1), By: "Somebody",
 		})},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -45,12 +45,12 @@ func withRowsInEveryList() []meeting.Body {
 		})
 		nominee := meeting.NewNominee{ID: rowID("n", i), Name: "Name" + word}
 		bodies = append(bodies,
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: rowID("s", i), Speaker: "Speaker" + word}},
+			meeting.SpeechQueued{ID: rowID("s", i), Speaker: "Speaker" + word},
 			meeting.Nominated{Election: story.MinistryAward, NewNominee: nominee},
 			meeting.DecisionMade{ID: rowID("d", i), Text: "Decision" + word},
-			meeting.ActionGiven{NewAction: meeting.NewAction{ID: rowID("k", i), Text: "Action" + word}},
+			meeting.ActionGiven{ID: rowID("k", i), Text: "Action" + word},
 			meeting.ResultStated{
-				ID: rowID("m", i), Question: "Motion" + word, Statement: meeting.Statement{Word: meeting.WordLost},
+				ID: rowID("m", i), Question: "Motion" + word, Word: meeting.WordLost,
 			})
 	}
 	return append(bodies, criteria, scores, register)

@@ -15,7 +15,7 @@ import (
 // The result of the second is the vote that the Vote screen last showed.
 func openWithTwoMotions(t *testing.T) *story.Story {
 	carry := func(id meeting.ID, question string) meeting.Body {
-		return meeting.ResultStated{ID: id, Question: question, Statement: meeting.Statement{Word: meeting.WordCarried}}
+		return meeting.ResultStated{ID: id, Question: question, Word: meeting.WordCarried}
 	}
 	s := storytest.InCommittee(t, carry("shed", "That a shed be bought"), carry("gate", "That the gate be painted"),
 		meeting.DecisionMade{ID: "tea", Text: "To serve tea"})

@@ -143,10 +143,10 @@ func TestShareholderMinutes_FollowArticle150(t *testing.T) {
 	s.Press("1 Phố Trăng", "tab", "0000000010", "ctrl+s")
 	s.Show(ui.AgendaScreen).Press("enter", "enter", "f5", "Bổ sung ngành nghề", "tab", "bo phieu kin", "ctrl+s",
 		"ctrl+s")
-	for _, card := range strings.Fields("1 24 25 3") {
+	for card := range strings.FieldsSeq("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")
 	}
-	for _, card := range strings.Fields("4 5 6 7 8 9 11 13 14") {
+	for card := range strings.FieldsSeq("4 5 6 7 8 9 11 13 14") {
 		s.Press(card, "enter", "-", "enter")
 	}
 	s.Declare()
@@ -219,10 +219,10 @@ func TestResult_ShowsOwnWordsToRoom(t *testing.T) {
 
 func TestResult_IsStatedAlikeWithProxies(t *testing.T) {
 	t.Parallel()
-	proxy := meeting.HoldingGiven{Holding: meeting.Holding{
+	proxy := meeting.HoldingGiven{
 		ID: "h1", Principal: meeting.Party{Unit: story.MemberID(20)}, Route: meeting.ByProxy, People: 1, Votes: 1,
 		Holder: meeting.Party{Unit: story.MemberID(1)},
-	}}
+	}
 	bodies := clubOfTwenty()
 	bodies[2] = storytest.MarkPresent(19)
 	s := story.OpenIn(t, lang.English, append(bodies, proxy))

@@ -34,7 +34,7 @@ func TestCount_AcceptsFractionOfMembers(t *testing.T) {
 }
 
 func TestCount_MarksNobodyPresentByItself(t *testing.T) {
-	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Present: 5, Members: 6}}
+	counted := meeting.AttendanceCounted{Present: 5, Members: 6}
 	for _, bodies := range [][]meeting.Body{story.Begun(6, 5), append(story.Begun(6, 5), counted)} {
 		s := story.Open(t, bodies)
 		s.WantNoEvents(func() { perform(s, "f5 {Mua bàn} f5 {6/6} f4 f4 enter f4") })
@@ -87,7 +87,7 @@ func TestCouncil_TableOfAwardsGivesOfficeOfNominee(t *testing.T) {
 		s.Elections[1].Rule, s.Elections[2].Rule = s.Elections[0].Rule, s.Elections[0].Rule
 	})
 	s := story.Open(t, slices.Insert(bodies, len(bodies)-1, []meeting.Body{
-		meeting.Nominated{Election: "c", NewNominee: meeting.NewNominee{ID: "guest", Name: "Lê Thị Mẫu"}},
+		meeting.Nominated{Election: "c", ID: "guest", Name: "Lê Thị Mẫu"},
 		meeting.NomineePositionSet{Election: "c", Nominee: "guest", Position: "Giáo viên"},
 	}...))
 

@@ -136,7 +136,7 @@ func TestNextStep_KeepsElectionNameUnchanged(t *testing.T) {
 		bodies := unionCongress(11)
 		first := bodies[0].(meeting.Created).Elections[0].ID
 		s := story.OpenIn(t, l, append(bodies,
-			meeting.Nominated{Election: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+			meeting.Nominated{Election: first, ID: "n1", Unit: story.MemberID(1)},
 			meeting.NominationsClosed{Election: first}))
 		s.Want(text.DueNominate.In(l, "Đại biểu dự"))
 	})
@@ -148,7 +148,7 @@ func TestNextStep_ReplacesTellerWhoIsCandidate(t *testing.T) {
 		first := bodies[0].(meeting.Created).Elections[0].ID
 		s := story.OpenIn(t, l,
 			append(bodies,
-				meeting.Nominated{Election: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(6)}}))
+				meeting.Nominated{Election: first, ID: "n1", Unit: story.MemberID(6)}))
 		s.Want(text.DueStanding.In(l, "Tạ Thị Gấm"))
 		s.Press("f4", "Lê Văn An", "ctrl+s")
 		s.WantNot(text.DueStanding.In(l, ""))
@@ -161,7 +161,7 @@ func TestVoteList_ShowsUnlimitedSeats(t *testing.T) {
 		election := &bodies[0].(meeting.Created).Elections[0]
 		election.Rule.Quota, election.Rule.Marks = 0, 0
 		s := story.OpenIn(t, l, append(bodies,
-			meeting.Nominated{Election: election.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+			meeting.Nominated{Election: election.ID, ID: "n1", Unit: story.MemberID(1)},
 			meeting.NominationsClosed{Election: election.ID}))
 		s.Show(ui.VoteScreen).Want(text.RoundReadyAll.In(l, 1))
 	})
@@ -176,8 +176,8 @@ func openUnionElection(t *testing.T) *story.Story {
 	election.Rule.Quota, election.Rule.Marks = 2, 2
 	for i := 1; i <= 3; i++ {
 		bodies = append(bodies, meeting.Nominated{
-			Election:   election.ID,
-			NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.MemberID(i)},
+			Election: election.ID,
+			ID:       meeting.ID(fmt.Sprint("n", i)), Unit: story.MemberID(i),
 		})
 	}
 	return story.Open(t, bodies).Show(ui.NominationsScreen)

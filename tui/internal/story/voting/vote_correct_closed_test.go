@@ -16,7 +16,7 @@ func TestCorrection_TieAfterCloseSaysWhatToDo(t *testing.T) {
 	t.Parallel()
 	nominee := func(id meeting.ID, member int) meeting.Body {
 		return meeting.Nominated{
-			Election: "chair", NewNominee: meeting.NewNominee{ID: id, Unit: story.MemberID(member)},
+			Election: "chair", ID: id, Unit: story.MemberID(member),
 		}
 	}
 	hands := func(first, second int) meeting.Body {

@@ -44,8 +44,8 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 		office := meeting.ID(fmt.Sprint("t", i))
 		for u := 1; u <= n; u++ {
 			bodies = append(bodies, meeting.Nominated{
-				Election:   office,
-				NewNominee: meeting.NewNominee{ID: office + story.MemberID(u), Unit: story.MemberID(u)},
+				Election: office,
+				ID:       office + story.MemberID(u), Unit: story.MemberID(u),
 			})
 		}
 		if n > 0 {

@@ -23,7 +23,7 @@ func TestFooter_OffersBackspaceOnlyAfterChoice(t *testing.T) {
 
 func TestFooter_OmitsAnswerThatCardHasGiven(t *testing.T) {
 	t.Parallel()
-	weighted := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	weighted := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i := range 3 {
 		stake := meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: meeting.WholeStake}
 		weighted.Stakes = append(weighted.Stakes, stake)

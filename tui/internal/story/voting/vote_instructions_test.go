@@ -43,7 +43,7 @@ func TestInstructions_AreCheckedHoweverTheVoteIsCounted(t *testing.T) {
 	}
 	card := func(number meeting.CardNumber, votes meeting.Votes, marks string) meeting.Body {
 		return meeting.PaperSealed{
-			Round: "r1", Marks: story.Marks(marks), PaperVotes: meeting.PaperVotes{Card: number, Votes: votes},
+			Round: "r1", Marks: story.Marks(marks), Card: number, Votes: votes,
 		}
 	}
 	answers := func(marks ...string) (given events) {
@@ -185,8 +185,8 @@ func TestInstructions_SayThatMotionWasAmended(t *testing.T) {
 	const want = "The motion was amended after the proxy instructions had been given."
 	amendment := meeting.ResultStated{
 		ID: "a1", Question: "Add “with slate”",
-		Motion:    meeting.Motion{Amends: "r1", Reads: storytest.Roof + " with slate"},
-		Statement: meeting.Statement{Word: meeting.WordCarried},
+		Amends: "r1", Reads: storytest.Roof + " with slate",
+		Word: meeting.WordCarried,
 	}
 	s := story.OpenIn(t, lang.English,
 		storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.ShowOfHands, true), amendment,

@@ -26,8 +26,8 @@ func TestMover_KeepsOnlyListedFullStop(t *testing.T) {
 		agreed := func(id meeting.ID, mover, seconder string) meeting.Body {
 			return meeting.ResultStated{
 				ID: id, Question: "to mend gate " + string(id),
-				Motion:    meeting.Motion{Mover: mover, Seconder: seconder},
-				Statement: meeting.Statement{Word: meeting.WordAgreed},
+				Mover: mover, Seconder: seconder,
+				Word: meeting.WordAgreed,
 			}
 		}
 		h := storytest.PasteAgendaFor(t, lang.English, "board", addPeople, "1. Aa", "2. Bb").Begin(1)

@@ -95,9 +95,9 @@ func (o *outputTour) declare(round meeting.ID) {
 func (o *outputTour) openElection(id meeting.ID, office meeting.Office, rule meeting.Rule) {
 	o.T.Helper()
 	election := "t-" + id
-	o.record(meeting.ElectionAdded{NewElection: meeting.NewElection{
+	o.record(meeting.ElectionAdded{
 		ID: election, Name: "Prize " + string(id), Office: office, Rule: rule,
-	}})
+	})
 	for i := 1; i <= 3; i++ {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(id, i)), Unit: story.MemberID(i)}
 		o.record(meeting.Nominated{Election: election, NewNominee: nominee})
@@ -130,15 +130,15 @@ func (o *outputTour) finish() {
 // holdWeightedVotes holds a vote of every type that can be weighted. Every
 // number of votes is between 10 and 999, and has two decimals.
 func (o *outputTour) holdWeightedVotes() {
-	weighted := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.FloorArea, QuorumInVotes: true}}
+	weighted := meeting.VotesWeighted{Measure: meeting.FloorArea, QuorumInVotes: true}
 	for i, hundredths := range []meeting.Stake{10261, 6833, 3428, 4567, 2107, 1358} {
 		stake := meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: hundredths * meeting.WholeStake / 100}
 		weighted.Stakes = append(weighted.Stakes, stake)
 	}
-	o.record(weighted, meeting.HoldingGiven{Holding: meeting.Holding{
+	o.record(weighted, meeting.HoldingGiven{
 		ID: "proxy", Route: meeting.ByProxy, People: 1, Votes: 1,
 		Principal: meeting.Party{Unit: story.MemberID(5)}, Holder: meeting.Party{Unit: story.MemberID(4)},
-	}})
+	})
 	o.look("roll call", story.Show(ui.AgendaScreen), story.Show(ui.AttendanceScreen))
 	o.record(meeting.ItemBegun{Item: story.ItemID(4)})
 	cards := []meeting.Votes{10261, 6833, 3428, 6674}
@@ -248,7 +248,7 @@ func (o *outputTour) holdWeightedVotes() {
 	o.look("recounted", story.Show(ui.VoteScreen), "f4", "enter")
 	o.record(meeting.DifferenceSettled{
 		Round: "board", Paper: 4, Marks: story.Marks("---"), Reason: "read again",
-		PaperVotes: meeting.PaperVotes{Card: 4, Votes: cards[3], Amounts: []meeting.Votes{2222, 0, 11126}},
+		Card: 4, Votes: cards[3], Amounts: []meeting.Votes{2222, 0, 11126},
 	})
 	o.declare("board")
 
@@ -256,11 +256,12 @@ func (o *outputTour) holdWeightedVotes() {
 		meeting.InterestDeclared{Unit: story.MemberID(3), Item: story.ItemID(3)},
 		motion("interest", meeting.ShowOfHands),
 		meeting.PollTotalled{
-			Round: "interest", Candidate: "interest", Split: meeting.Split{Against: 6833}, Rest: tally.Agree,
+			Round: "interest", Candidate: "interest", Against: 6833, Rest: tally.Agree,
 		},
-		meeting.ConflictedVotesCounted{Round: "interest", InterestedVotes: meeting.InterestedVotes{
-			Held: 3428, Split: meeting.Split{For: 3428},
-		}})
+		meeting.ConflictedVotesCounted{
+			Round: "interest",
+			Held:  3428, For: 3428,
+		})
 	o.declare("interest")
 	hands := motion("hands", meeting.ShowOfHands)
 	hands.Rule.Weighted = false

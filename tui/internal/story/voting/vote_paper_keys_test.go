@@ -51,7 +51,7 @@ func fiveHoldings() meeting.Body { return holdings(50, 60, 50, 60, 50) }
 
 // holdings returns the event that gives the first members these numbers of shares.
 func holdings(stakes ...meeting.Stake) meeting.Body {
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i, n := range stakes {
 		stake := meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake}
 		shares.Stakes = append(shares.Stakes, stake)

@@ -16,7 +16,7 @@ import (
 // twoHolders returns a British meeting whose two members have 7,199 and 2,400 shares. The
 // first has 74.997% of the votes, and the quorum is three quarters of them.
 func twoHolders(attending meeting.UnitsMarked) []meeting.Body {
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares, QuorumInVotes: true}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares, QuorumInVotes: true}
 	for i, n := range []meeting.Stake{7199, 2400} {
 		shares.Stakes = append(shares.Stakes,
 			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake})

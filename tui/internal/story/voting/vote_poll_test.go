@@ -190,10 +190,10 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 	rule.Quota, rule.Weighted = 1, true
 	bodies := append(storytest.MeetingOfFlatOwners(meeting.Unrounded),
 		meeting.ElectionAdded{
-			NewElection: meeting.NewElection{ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule},
+			ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule,
 		},
-		meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(3)}},
-		meeting.Nominated{Election: "head", NewNominee: meeting.NewNominee{ID: "n2", Unit: story.MemberID(4)}},
+		meeting.Nominated{Election: "head", ID: "n1", Unit: story.MemberID(3)},
+		meeting.Nominated{Election: "head", ID: "n2", Unit: story.MemberID(4)},
 		meeting.NominationsClosed{Election: "head"}, meeting.RoundOpened{ID: "r1", Election: "head"})
 	s := story.Open(t, bodies)
 	s.Show(ui.VoteScreen).Press("enter", "19").Sign("-").Sign("*")
@@ -220,7 +220,7 @@ func TestPoll_TakesInLateCard(t *testing.T) {
 
 func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
 	t.Parallel()
-	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	shares := meeting.VotesWeighted{Measure: meeting.Shares}
 	for i, n := range []meeting.Stake{634_500, 338_000, 27_500} {
 		shares.Stakes = append(shares.Stakes,
 			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake})

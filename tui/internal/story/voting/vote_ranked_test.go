@@ -54,7 +54,7 @@ func election(t *testing.T, voters, seats int, names []string, change ...func(*m
 // typeRankings types each ballot paper and presses Enter.
 func typeRankings(s *story.Story, papers ...string) {
 	for _, p := range papers {
-		for _, key := range strings.Split(p, "") {
+		for key := range strings.SplitSeq(p, "") {
 			s.Press(strings.ReplaceAll(key, " ", "space"))
 		}
 		s.Press("enter")

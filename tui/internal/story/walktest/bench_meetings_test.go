@@ -320,7 +320,7 @@ func (g *generator) count() {
 	bodies := []meeting.Body{meeting.ItemBegun{Item: story.ItemID(g.size.items - 3)}}
 	for _, member := range g.setup.Units[:g.size.candidates] {
 		bodies = append(bodies, meeting.Nominated{
-			Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "c" + member.ID, Unit: member.ID},
+			Election: story.MinistryAward, ID: "c" + member.ID, Unit: member.ID,
 		})
 	}
 

@@ -29,7 +29,7 @@ func editorErrands(t *testing.T) []scenario {
 	unexplained := extended(story.Begun(5, 5), storytest.TypedText(item, "Các đv nhất trí."),
 		meeting.Closed{Draft: true})
 	unowned := extended(committee,
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "d", Text: "Joan mends the roof."}},
+		meeting.ActionGiven{ID: "d", Text: "Joan mends the roof."},
 		meeting.Closed{Draft: true})
 	reachOwners := func(s *story.Story) {
 		for range 6 {

@@ -34,7 +34,7 @@ func setupFieldErrands(t *testing.T) []scenario {
 	}
 	twoDays := pasting("Day 1", "09:00 Welcome", "- Coffee is served", "10:00 Roof", "Day 2", "09:00 Drains")
 	detailed := meeting.ProgrammeSet{
-		Items: []meeting.ItemSlot{{Item: story.ItemID(1), Slot: meeting.Slot{Lines: []string{"Có trà"}}}},
+		Items: []meeting.ItemSlot{{Item: story.ItemID(1), Lines: []string{"Có trà"}}},
 	}
 	outline := storytest.BuildMeeting(t, begun).CurrentOutlinePayload()
 	outline.Items[1].Label = "A"
@@ -45,7 +45,7 @@ func setupFieldErrands(t *testing.T) []scenario {
 	offersNotice := func(s *story.Story) { s.Backend.ExtraDocuments = []string{"conclusions"} }
 
 	heldWithAction := extended(standardMeeting("board", 2),
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Mend the roof"}}, meeting.Closed{})
+		meeting.ActionGiven{ID: "a1", Text: "Mend the roof"}, meeting.Closed{})
 	atHome := func(s *story.Story) { s.Restart(story.StartAtHome, func(o *tui.Options) { o.Lang = lang.English }) }
 	retitle := inTurn(atHome, pressing("+", "board", "enter", "f4"),
 		func(s *story.Story) { storytest.FocusField(s, "Title") }, pressing("Boat committee", "tab"))

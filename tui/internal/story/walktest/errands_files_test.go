@@ -23,7 +23,7 @@ func exportErrands(t *testing.T) []scenario {
 	failing := func(err error) action { return func(s *story.Story) { s.Backend.ExportErr = err } }
 	withMotion := extended(decidedElection(t),
 		meeting.RoundOpened{ID: "m1", Question: "Tặng giấy khen", Rule: story.HandsRule()},
-		meeting.ResultStated{Round: "m1", Statement: meeting.Statement{Word: meeting.WordCarried}}, meeting.Closed{})
+		meeting.ResultStated{Round: "m1", Word: meeting.WordCarried}, meeting.Closed{})
 	offersProposal := func(s *story.Story) { s.Backend.ExtraDocuments = []string{"proposal"} }
 
 	return []scenario{

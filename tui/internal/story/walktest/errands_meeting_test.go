@@ -79,11 +79,11 @@ func searchErrands() []scenario {
 func consoleErrands(t *testing.T) []scenario {
 	inquorate := extended(story.Nominated(5, 5, 2),
 		meeting.UnitsMarked{Units: storytest.MarkPresent(3).Units, Status: meeting.Left})
-	prepared := meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{
+	prepared := meeting.CeremonyPrepared{
 		Heads: &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Lê Thị Na"}}, Directions: []string{"Gửi hồ sơ"},
-	}}
+	}
 	speech := extended(atItem(meeting.Directing), prepared,
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Lê Thị Na"}},
+		meeting.SpeechQueued{ID: "s1", Speaker: "Lê Thị Na"},
 		meeting.SpeechBegun{Speech: "s1"})
 	written := extended(story.Begun(5, 5), storytest.TypedText(story.ItemID(1), report))
 	unplaced := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Place = "" })

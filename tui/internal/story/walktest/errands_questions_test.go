@@ -38,7 +38,7 @@ func agendaErrands() []scenario {
 	calendar := pasting("I. Consent calendar", "1. Approval of invoices", "2. Approval of claims", "II. Roof")
 	noted := extended(story.Created(5), storytest.TypedText(story.ItemID(2), report))
 	approval := extended(story.Committee(5), meeting.ItemChanged{
-		NewItem: meeting.NewItem{ID: story.ItemID(1), Name: "Minutes of the last meeting", Type: meeting.LastTime},
+		ID: story.ItemID(1), Name: "Minutes of the last meeting", Type: meeting.LastTime,
 	})
 	nextWeek := story.WithSetup(story.Created(5), func(s *meeting.Setup) {
 		s.Info.Start = s.Info.Start.AddDate(0, 0, 7)
@@ -88,7 +88,7 @@ func beforeVoteOnSampleAward() []meeting.Body {
 	voting := slices.IndexFunc(setup.Items, func(it meeting.NewItem) bool { return it.Type == meeting.Balloting })
 	return append(meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{}),
 		storytest.MarkPresent(2), meeting.ItemBegun{Item: setup.Items[voting].ID},
-		meeting.Nominated{Election: award, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
+		meeting.Nominated{Election: award, ID: "n1", Unit: story.MemberID(1)},
 		meeting.NominationsClosed{Election: award})
 }
 
@@ -107,10 +107,10 @@ func attendanceErrands() []scenario {
 		s.Backend.Drafts[story.MeetingID+"/proposals"] = draft
 		s.Restart()
 	}
-	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "g3", Person: meeting.Person{Name: "Lê Văn Hùng"}}}
+	guest := meeting.GuestAdded{ID: "g3", Person: meeting.Person{Name: "Lê Văn Hùng"}}
 	guestElected := extended(story.Begun(5, 5), guest,
 		meeting.Nominated{
-			Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: guest.Person.Name},
+			Election: story.MinistryAward, ID: "w", Name: guest.Person.Name,
 		},
 		meeting.NominationsClosed{Election: story.MinistryAward},
 		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}})
@@ -121,7 +121,7 @@ func attendanceErrands() []scenario {
 		s.Elections = s.Elections[:1]
 		s.Elections[0].Name, s.Elections[0].Office = "Co-option", meeting.DeputyOffice
 	}), meeting.ItemBegun{Item: story.ItemID(4)},
-		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "w", Name: "Jo Abel"}},
+		meeting.Nominated{Election: story.MinistryAward, ID: "w", Name: "Jo Abel"},
 		meeting.NominationsClosed{Election: story.MinistryAward},
 		meeting.ResultStated{ID: "r1", Election: story.MinistryAward, Winners: []meeting.ID{"w"}})
 

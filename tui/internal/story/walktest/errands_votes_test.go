@@ -43,7 +43,7 @@ func motionErrands() []scenario {
 	open := func(events []meeting.Body, question string) []meeting.Body {
 		return extended(events, meeting.RoundOpened{ID: "m1", Question: question, Rule: story.HandsRule()})
 	}
-	counted := extended(story.Committee(0)[:2], meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Present: 4}})
+	counted := extended(story.Committee(0)[:2], meeting.AttendanceCounted{Present: 4})
 	tooMany := showing(ui.VoteScreen, "end", "enter", "enter", "5 0 0", "f4")
 	weighted := storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.ShowOfHands, false),
 		meeting.PollDemanded{Round: "r1"})

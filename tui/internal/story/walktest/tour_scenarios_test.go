@@ -53,9 +53,9 @@ func fullConference() []meeting.Body {
 	return append(events,
 		meeting.GuestAdded{Guest: guest},
 		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
-		meeting.ActionGiven{NewAction: meeting.NewAction{ID: "a1", Text: "Gửi báo cáo"}},
-		meeting.Nominated{Election: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x1", Name: "Phòng Mây"}},
-		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: []string{"Gửi hồ sơ"}}},
+		meeting.ActionGiven{ID: "a1", Text: "Gửi báo cáo"},
+		meeting.Nominated{Election: story.MinistryAward, ID: "x1", Name: "Phòng Mây"},
+		meeting.CeremonyPrepared{Directions: []string{"Gửi hồ sơ"}},
 	)
 }
 

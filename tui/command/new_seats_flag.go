@@ -54,7 +54,7 @@ func parseSeatsFlags(m *meeting.Meeting, values []string) (seatsByName, error) {
 
 	given := seatsByName{}
 	for _, value := range values {
-		election, number, found := strings.CutLast(value, "=") // a name may have one too
+		title, number, found := strings.CutLast(value, "=") // a name may have one too
 		seats, err := strconv.Atoi(strings.TrimSpace(number))
 		if !found || err != nil || seats < 0 {
 			return nil, usageError(lang.Text{
@@ -63,7 +63,7 @@ func parseSeatsFlags(m *meeting.Meeting, values []string) (seatsByName, error) {
 			}, value)
 		}
 
-		typed := name.Normalize(election)
+		typed := name.Normalize(title)
 		at := slices.IndexFunc(elections, func(election string) bool { return name.Equal(election, typed) })
 		if at < 0 {
 			return nil, usageError(lang.Text{

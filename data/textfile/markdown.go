@@ -27,7 +27,9 @@ func (b *builder) addMarkdown(markdown string) {
 		markdown = fenceColumns(markdown)
 	}
 	c := markdownConverter{builder: b, source: []byte(markdown)}
-	extensions := parser.WithExtensions(extension.TableParser, extension.StrikethroughParser, extension.FootnoteParser)
+	extensions := parser.WithExtensions(
+		extension.NewTableParser(), extension.NewStrikethroughParser(), extension.NewFootnoteParser(),
+	)
 	c.addChildren(parser.New(extensions).Parse(c.source))
 }
 

@@ -60,7 +60,10 @@ func parseJSONObject(data []byte) (fields []field, p fieldProblem) {
 	data = bytes.TrimPrefix(data, []byte(byteOrderMark))
 	dec := json.NewDecoder(bytes.NewReader(data))
 	unread := func() []byte { return bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n") }
-	line := func() int { return 1 + bytes.Count(data[:len(data)-len(unread())], []byte("\n")) }
+	line := func() int {
+		rest := bytes.TrimLeft(unread(), ",: \t\r\n") // the decoder stops before the separator
+		return 1 + bytes.Count(data[:len(data)-len(rest)], []byte("\n"))
+	}
 
 	if t, err := dec.Token(); err != nil || t != json.Delim('{') {
 		return nil, fieldProblem{

@@ -167,11 +167,12 @@ func FuzzRule(f *testing.F) {
 
 func TestReadRule_SyntaxErrorsNameTheLine(t *testing.T) {
 	for src, want := range map[string]string{
-		"{\n\"base\": \"valid\",\n}":          "sai cú pháp ở dòng 2. Hãy kiểm tra dấu phẩy, dấu hai chấm và dấu ngoặc kép; ví dụ",
-		"{\n\"base\": “valid”}":               "dòng 2",
-		"{\"base\": \"valid\"\n\"quota\": 1}": "dòng 2",
-		"base = valid":                        "phải bắt đầu bằng dấu {; ví dụ một thể lệ đúng: {",
-		"{\"base\": \"valid\"}\n\n{}":         "nội dung thừa ở dòng 3, sau dấu } cuối cùng. Hãy xóa phần đó.",
+		"{\n\"base\": \"valid\",\n}":           "sai cú pháp ở dòng 3. Hãy kiểm tra dấu phẩy, dấu hai chấm và dấu ngoặc kép; ví dụ",
+		"{\n\"base\": “valid”}":                "dòng 2",
+		"{\"base\": \"valid\"\n\"quota\": 1}":  "dòng 2",
+		"{\"base\": \"valid\",\n\n“quota”: 1}": "dòng 3",
+		"base = valid":                         "phải bắt đầu bằng dấu {; ví dụ một thể lệ đúng: {",
+		"{\"base\": \"valid\"}\n\n{}":          "nội dung thừa ở dòng 3, sau dấu } cuối cùng. Hãy xóa phần đó.",
 	} {
 		_, _, _, err := ballots.ReadRule("a.json", strings.NewReader(src))
 		message, _ := lang.Sentence(err)

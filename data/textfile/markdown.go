@@ -10,6 +10,8 @@ import (
 	"github.com/yuin/goldmark/v2/extension"
 	east "github.com/yuin/goldmark/v2/extension/ast"
 	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
@@ -27,10 +29,41 @@ func (b *builder) addMarkdown(markdown string) {
 		markdown = fenceColumns(markdown)
 	}
 	c := markdownConverter{builder: b, source: []byte(markdown)}
-	extensions := parser.WithExtensions(
-		extension.NewTableParser(), extension.NewStrikethroughParser(), extension.NewFootnoteParser(),
+	c.addChildren(newMarkdownParser().Parse(c.source))
+}
+
+// newMarkdownParser returns a parser for GitHub Flavored Markdown.
+func newMarkdownParser() parser.Parser {
+	// goldmark drops the indentation of a paragraph's lines before it looks for a table. It would then take an
+	// empty bullet, as in "Notes\n\t- one\n\t- ", for the rule below a header. So such a line is indented meanwhile.
+	const tablePriority = 200
+	return parser.New(
+		parser.WithExtensions(
+			extension.NewTableParser(), extension.NewStrikethroughParser(), extension.NewFootnoteParser(),
+		),
+		parser.WithParagraphTransformers(
+			util.Prioritized[parser.ParagraphTransformer](lineTransformer(indentIfDashes), tablePriority-1),
+			util.Prioritized[parser.ParagraphTransformer](lineTransformer(text.Segment.TrimLeftSpace), tablePriority+1),
+		),
 	)
-	c.addChildren(parser.New(extensions).Parse(c.source))
+}
+
+// A lineTransformer replaces each line of a paragraph.
+type lineTransformer func(line text.Segment, source []byte) text.Segment
+
+// Transform implements [parser.ParagraphTransformer].
+func (replace lineTransformer) Transform(p *ast.Paragraph, r text.Reader, _ parser.Context) {
+	for i, line := range p.Source() {
+		p.Source()[i] = replace(line, r.Source())
+	}
+}
+
+// indentIfDashes returns line with the indentation that it has in source, if it has only dashes.
+func indentIfDashes(line text.Segment, source []byte) text.Segment {
+	if len(bytes.Trim(line.Bytes(source), "- \t\n")) == 0 {
+		line.Start = len(bytes.TrimRight(source[:line.Start], " \t"))
+	}
+	return line
 }
 
 // withoutAttributeLines removes lines such as "{: .note}", which style the block above them

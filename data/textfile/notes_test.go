@@ -33,6 +33,8 @@ func TestReadNotes_TextAndMarkdown(t *testing.T) {
 		{"a.md", "- a\n  - b\n  // *c*\n  - d", "- a\n+ b\n// *c*\n+ d"},
 		{"a.md", "# A\n{: .wide}\nb", "# A\nb"},
 		{"a.md", "// a | b", "// a | b"},
+		{"a.md", "Total\n    ------\nSigned", "Total\n------\nSigned"},
+		{"a.md", "Roof\n\t- one\n\t- \n\t- two", "Roof\n\\- one\n-\n\\- two"},
 	} {
 		if got, err := readNotesContent(t, c.file, []byte(c.content)); err != nil || got != c.want {
 			t.Errorf("%q gave %q, %v", c.content, got, err)

@@ -207,7 +207,7 @@ func (h *Dialog) open(f widget.Frame, r eventRow) request.Request {
 			return inFull
 		}
 		first := []dialog.Option{{Label: c.T(text.EntryInFull), Result: inFull}}
-		return ui.Correct{Event: r.Event.Seq, First: first}
+		return ui.Correct{Subject: ui.Subject{Event: r.Event.Seq}, First: first}
 	})
 }
 

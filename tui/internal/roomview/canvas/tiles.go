@@ -22,9 +22,9 @@ type Grid struct {
 	FewTiles bool
 }
 
-// SixelHeight is the height in pixels of a stripe of a sixel image. Bubble Tea
-// drops an incomplete stripe, so a Drawing must leave its last SixelHeight-1
-// rows of pixels empty.
+// SixelHeight is the height in pixels of a stripe of a sixel image. The format leaves it to the
+// terminal how to draw an incomplete stripe, so tiles keep their ink out of one. A Drawing must
+// therefore leave its last SixelHeight-1 rows of pixels empty.
 const SixelHeight = 6
 
 // Bounds returns the pixels of g.

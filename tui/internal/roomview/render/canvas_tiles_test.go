@@ -16,8 +16,8 @@ import (
 
 var whiteOnBlack = canvas.Palette{Inks: []canvas.Blend{{Front: color.RGBA{0xff, 0xff, 0xff, 0xff}}}}
 
-// The tiles add up to the drawing for any size of cell, even though a sixel
-// terminal gets only the complete stripes of each.
+// The tiles add up to the drawing for any size of cell, even if a sixel
+// terminal draws only the complete stripes of each.
 func TestTiles_LoseNoPixel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := canvas.Grid{

@@ -22,7 +22,7 @@ import (
 //
 // It replaces Bubble Tea's console reader, which garbles bursts of keys because
 // it refills a buffer that is still being parsed (streamData in ultraviolet's
-// terminal_reader_windows.go, as of 39a299002c94). Remove it, with openInput and
+// terminal_reader_windows.go, as of 248a43a2084f). Remove it, with openInput and
 // execProcess, once streamData sends a copy of its buffer. The test of bursts in
 // package killtest shows whether it does.
 type consoleInput struct {

@@ -58,9 +58,9 @@ func (replace lineTransformer) Transform(p *ast.Paragraph, r text.Reader, _ pars
 	}
 }
 
-// indentIfDashes returns line with the indentation that it has in source, if it has only dashes.
+// indentIfDashes returns line with the indentation that it has in source, if it has only dashes and colons.
 func indentIfDashes(line text.Segment, source []byte) text.Segment {
-	if len(bytes.Trim(line.Bytes(source), "- \t\n")) == 0 {
+	if len(bytes.Trim(line.Bytes(source), "-: \t\n")) == 0 {
 		line.Start = len(bytes.TrimRight(source[:line.Start], " \t"))
 	}
 	return line

@@ -34,6 +34,7 @@ func TestReadNotes_TextAndMarkdown(t *testing.T) {
 		{"a.md", "# A\n{: .wide}\nb", "# A\nb"},
 		{"a.md", "// a | b", "// a | b"},
 		{"a.md", "Total\n    ------\nSigned", "Total\n------\nSigned"},
+		{"a.md", "> a\n>     ---\n> b", "> a ---\n> b"},
 		{"a.md", "Roof\n\t- one\n\t- \n\t- two", "Roof\n\\- one\n-\n\\- two"},
 	} {
 		if got, err := readNotesContent(t, c.file, []byte(c.content)); err != nil || got != c.want {

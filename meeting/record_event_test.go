@@ -209,6 +209,9 @@ func TestDecodeBody_IsStrict(t *testing.T) {
 		{"item-noted/1", "{\"item\":\"i1\",\"note\":\"a\xff\"}", ErrBody},
 		{"item-noted/1", `{"item":"i1","note":"a"}{}`, ErrBody},
 		{"item-noted/1", `{"item":"i1","note":" a"}`, ErrText},
+		{"item-noted/1", "{\"item\":\"i1\",\"note\":\"a\u0301\"}", ErrText},
+		{"item-noted/1", "{\"item\":\"i1\",\"note\":\"\U000105D2\u0307\"}", nil}, // composed only since Unicode 16
+		{"item-noted/1", "{\"item\":\"i1\",\"note\":\"\U000105D2 a\u0301\"}", ErrText},
 		{"item-noted/1", `null`, ErrBody},
 		{"item-noted/1", `[]`, ErrBody},
 		{"item-noted/1", ``, ErrBody},

@@ -3,8 +3,10 @@ package name
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+	"golang.org/x/text/unicode/rangetable"
 
 	"thuky/meeting/lazy"
 )
@@ -116,12 +118,27 @@ func NormalizeText(s string) string {
 }
 
 // Recordable reports whether s may be stored in a meeting record. That is the
-// case if [NormalizeText] leaves it unchanged.
+// case if [NormalizeText] leaves it unchanged, or would have under an earlier Unicode.
 func Recordable(s string) bool {
 	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return true
 	}
-	return s == NormalizeText(s)
+	if s == NormalizeText(s) {
+		return true
+	}
+
+	masked := strings.Map(maskIfNew, s)
+	return utf8.ValidString(s) && masked == NormalizeText(masked)
+}
+
+// maskIfNew returns a neutral character in place of r, if r is visible and is newer than the
+// Unicode of the first records. A text that has such a character was stored without being
+// composed or reordered, as Unicode would now require.
+func maskIfNew(r rune) rune {
+	if unicode.Is(rangetable.Assigned("15.0.0"), r) || isInvisible(r) {
+		return r
+	}
+	return unicode.ReplacementChar
 }
 
 // isInvisible reports whether r has no glyph of its own. This covers C0 and C1

@@ -24,7 +24,8 @@ func sampleDirectory() *Directory {
 
 	m := &meeting.Meeting{Units: []*meeting.Unit{office, department}}
 	l := Members(m)
-	l.Others = []string{"Phạm Thu Hà", "Lê Văn Dũng", "Ann Hall"}
+	l.Others = []string{"Phạm Thu Hà", "Lê Văn Dũng", "Ann Hall", "Thu Hà", "Lê Thu Hà Dũng", "Văn phòng Ủy ban nhân dân"}
+	l.Outsiders = []string{"Phạm Thu Hà Ann", "Hall"}
 	return New(l)
 }
 
@@ -32,26 +33,37 @@ func drawLine(t *rapid.T) string {
 	return strings.Join(rapid.SliceOfN(rapid.SampledFrom(sampleWords), 1, 8).Draw(t, "words"), " ")
 }
 
-func TestCandidates_IncludeEverySpellingThatMatches(t *testing.T) {
+func TestLongestHitsInProse_OmitsOnlyShorterHits(t *testing.T) {
 	t.Parallel()
 	d := sampleDirectory()
 	d.build()
 
-	check := func(line string) {
+	// longest returns the hits that Directory.leading would keep.
+	longest := func(hits []hit) []hit { return longestHits(identifying(hits)) }
+	check := func(t rapid.TB, line string) {
 		q := &query{words: split(line), inProse: true}
-		candidates := slices.Collect(d.candidates(q))
+		hitOn := func(s *spelling) hit { return d.bestHit(q, hit{spelling: s}) }
+		var all []hit
 		for i := range d.spellings {
-			s := &d.spellings[i]
-			q.covers(s, func(cover) {
-				if !s.isShared && !slices.Contains(candidates, s) {
-					t.Errorf("%q matches %q, which is no candidate", line, keyOf(s.words))
-				}
-			})
+			if h := hitOn(&d.spellings[i]); h.fit != None {
+				all = append(all, h)
+			}
+		}
+
+		if got, want := longest(d.longestHitsInProse(q, hitOn)), longest(all); !slices.Equal(got, want) {
+			t.Errorf("%q has the hits %v, want %v", line, got, want)
 		}
 	}
+
 	for i := range sampleWords {
-		check(strings.Join(sampleWords[i:], " "))
+		check(t, strings.Join(sampleWords[i:], " "))
 	}
+	rapid.Check(t, func(t *rapid.T) {
+		listed := strings.Fields(rapid.SampledFrom(d.list.Names()).Draw(t, "name"))
+		from := rapid.IntRange(0, len(listed)-1).Draw(t, "from")
+		to := rapid.IntRange(from+1, len(listed)).Draw(t, "to")
+		check(t, strings.Join(listed[from:to], " ")+" "+drawLine(t))
+	})
 }
 
 func TestMayAbbreviate_MissesNoMention(t *testing.T) {

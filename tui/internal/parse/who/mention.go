@@ -79,8 +79,16 @@ func (d *Directory) Leading(line string) Match {
 
 func (d *Directory) leading(line string, words []word, hasAccents bool) Match {
 	hits := identifying(d.hits(words[:min(len(words), mostWords)], query{inProse: true, hasAccents: hasAccents}))
+	hits = longestHits(hits)
+	if len(hits) == 0 {
+		return Match{}
+	}
+	return bestMatch(line, words[:hits[0].length()], hits)
+}
 
-	// A name that was typed earlier, such as "Cllr Quill", does not hide a listed one.
+// longestHits removes all but the longest hits. A name that was typed earlier, such as "Cllr Quill", does not
+// hide a listed one.
+func longestHits(hits []hit) []hit {
 	if slices.ContainsFunc(hits, func(h hit) bool { return !h.entry.IsOutsider && h.length() > 1 }) {
 		hits = slices.DeleteFunc(hits, func(h hit) bool { return h.entry.IsOutsider })
 	}
@@ -89,7 +97,7 @@ func (d *Directory) leading(line string, words []word, hasAccents bool) Match {
 	for _, h := range hits {
 		length = max(length, h.length())
 	}
-	return bestMatch(line, words[:length], slices.DeleteFunc(hits, func(h hit) bool { return h.length() < length }))
+	return slices.DeleteFunc(hits, func(h hit) bool { return h.length() < length })
 }
 
 // Mentions returns the names in line, in order. It leaves out a part of a person's name that may be an

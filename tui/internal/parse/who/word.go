@@ -62,6 +62,9 @@ func (v vocabulary) split(line string) (words []word) {
 			v[text] = t
 		}
 		if t.key != "" {
+			if words == nil {
+				words = make([]word, 0, 1+strings.Count(line, " "))
+			}
 			words = append(words, word{t, start, start + length, line[end:start]})
 		}
 		end = start + length

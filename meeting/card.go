@@ -164,24 +164,14 @@ func (r *Round) Card(number CardNumber) *Card {
 	return nil
 }
 
-// updateCards sets the voting cards of r from its voters and holdings. If every voter has just
-// one vote, r shares the cards of a vote with the same voters: card numbers never change, and
-// only cards with holdings are ever modified.
+// updateCards sets the voting cards of r from its voters and holdings. A vote in which each voter
+// has only their own single vote needs none, unless it is counted by card.
 func (r *Round) updateCards(m *Meeting) {
-	arePlain := !m.IsWeighted() && len(m.Holdings)+len(r.Holdings) == 0
-	if likely := r.latestVoters(m); arePlain && isSameList(likely.plainCardsOf, r.Electorate) {
-		r.Cards, r.plainCardsOf = likely.Cards, r.Electorate
-		return
-	}
-	inRoom := slice.Map(r.Electorate, m.Unit)
-	r.Cards, r.plainCardsOf = m.buildVotingCards(inRoom, r.Holdings), nil
-	if arePlain {
-		r.plainCardsOf = r.Electorate
+	r.Cards = nil
+	if r.Rule.Weighted || m.IsWeighted() || len(r.Holdings) > 0 {
+		r.Cards = m.buildVotingCards(slice.Map(r.Electorate, m.Unit), r.Holdings)
 	}
 }
-
-// isSameList reports whether a and b are the same elements in memory, and not empty.
-func isSameList(a, b []ID) bool { return len(a) > 0 && len(a) == len(b) && &a[0] == &b[0] }
 
 // updateCardsAndVoteTotals rebuilds the voting cards of the vote r, and adds up
 // the votes of all members and of those present. Call it after the list of voters

@@ -341,7 +341,7 @@ func (m *Meeting) placeOnPage(d *Decision) pagePlace {
 	}
 	section := cmp.Or(m.SectionOf(key), ItemSection(d.Item))
 	keys := m.EntryOrderInSection(section)
-	p := pagePlace{indexByID(m.Items, section.AgendaItemID()), slices.Index(keys, key)}
+	p := pagePlace{m.positionOfItem(section.AgendaItemID()), slices.Index(keys, key)}
 	if p.section < 0 && section != HeadSection {
 		p.section = len(m.Items)
 	}

@@ -121,6 +121,12 @@ type history struct {
 	undone []Step // the steps that can be redone; the next is at the end
 	trail  []Step // every step applied, including undone ones
 
+	lacksLastEvent bool // a replay has skipped the last event, whose undo comes next; see replayStep
+
+	// hasReopenedCount is true once the record has a [CountReopened]. That event notes the order of the decisions,
+	// which depends on when the typed ones were arranged, so a replay then takes no shortcuts.
+	hasReopenedCount bool
+
 	checkpoints         []*history // oldest first; never modified in place
 	workSinceCheckpoint int        // see checkpointInterval
 
@@ -132,9 +138,10 @@ type history struct {
 
 	placedUnasked []ID // see Meeting.ElectionsPlacedUnasked; never modified in place
 
-	resultChanges []ResultChange // never modified in place
-	declarations  []declaration  // likewise; the last one for a vote applies
-	isRevising    bool           // this is a past state, in which a correction is checked
+	resultChanges  []ResultChange // never modified in place
+	logSharesVotes bool           // until the next rebuild, resultChanges shares memory with a live vote
+	declarations   []declaration  // never modified in place; the last one for a vote applies
+	isRevising     bool           // this is a past state, in which a correction is checked
 
 	withheld *Secrets // the secrets that a view from Public lacks; nil in any other Meeting
 }
@@ -163,8 +170,14 @@ func (m *Meeting) AsOf(seq uint64) *Meeting {
 // Fold returns the error and the state before that event.
 func Fold(events []Event) (*Meeting, error) {
 	m := &Meeting{}
-	for _, e := range events {
-		if err := m.Apply(e); err != nil {
+	for i, e := range events {
+		var next Event
+		if i+1 < len(events) {
+			next = events[i+1]
+		}
+
+		if err := m.applyBefore(e, next); err != nil {
+			m.rebuild(m.history.done) // the last step may have left work to e
 			return m, err
 		}
 	}
@@ -173,7 +186,10 @@ func Fold(events []Event) (*Meeting, error) {
 
 // Apply adds one event to m. It returns an error and leaves m unchanged if e
 // breaks the hash chain, cannot be decoded or is inconsistent with m.
-func (m *Meeting) Apply(e Event) error {
+func (m *Meeting) Apply(e Event) error { return m.applyBefore(e, Event{}) }
+
+// applyBefore is like [Meeting.Apply], given the event that will follow e; see replayStep.
+func (m *Meeting) applyBefore(e, next Event) error {
 	if err := e.Follows(m.history.last); err != nil {
 		return err
 	}
@@ -189,13 +205,12 @@ func (m *Meeting) Apply(e Event) error {
 		return asVersionError(e, err)
 	}
 	if revised, ok := s.Body.(Revised); ok {
-		changes := m.history.resultChanges
 		revised.adopt(m, corrected, e)
 		m.addToHistory(s)
-		m.noteRebuild(changes)
+		m.noteRebuild()
 		return nil
 	}
-	m.applyStep(s)
+	m.replayStep(s, next)
 	return nil
 }
 
@@ -218,14 +233,7 @@ func (m *Meeting) decodeStep(e Event, check func(b Body, at time.Time) error) (S
 
 // applyStep applies an event to the meeting and adds it to the history. The
 // event must already have been validated.
-func (m *Meeting) applyStep(s Step) {
-	changes := m.history.resultChanges
-	m.applyAndFollowResults(s)
-	m.addToHistory(s)
-	if rebuildsMeeting(s.Body) {
-		m.noteRebuild(changes)
-	}
-}
+func (m *Meeting) applyStep(s Step) { m.replayStep(s, Event{}) }
 
 // addToHistory adds an event that has just been applied to the history.
 func (m *Meeting) addToHistory(s Step) {
@@ -241,7 +249,9 @@ func (m *Meeting) addToHistory(s Step) {
 		m.history.done = append(m.history.done, s)
 		m.history.undone = nil
 	}
-	m.arrangeTypedLines()
+	if _, reopens := s.Body.(CountReopened); reopens {
+		m.history.hasReopenedCount = true
+	}
 	m.history.last = s.Event
 	m.history.trail = append(m.history.trail, s)
 	if len(m.history.trail) == 1 {

@@ -171,13 +171,16 @@ func (r *Round) withSpellingOf(later *Round) *Round {
 	if r == nil || later == nil {
 		return r
 	}
-	spellings := map[string]string{}
-	for _, c := range r.Candidates {
+	spellings, names := map[string]string{}, Names(r.Candidates)
+	for i, c := range r.Candidates {
+		if i < len(later.Candidates) && later.Candidates[i] == c { // most are, and searching for each is slow
+			continue
+		}
 		now := findByID(later.Candidates, c.ID)
 		if now.Name == c.Name {
 			continue
 		}
-		isRival := slices.Contains(Names(r.Candidates), now.Name)
+		isRival := slices.Contains(names, now.Name)
 		isRespelt := r.IsMotion() || (now.Unit == c.Unit && isSpellingCorrection(c.Name, now.Name))
 		if now.ID != "" && isRespelt && !isRival {
 			spellings[c.Name] = now.Name
@@ -269,7 +272,7 @@ func (m *Meeting) logResultChanges(before *Meeting, cause ResultChange) {
 		c := cause
 		c.Before, c.undidDecision = was, cause.undidDecision && now != nil
 		if now != nil {
-			c.After = now.snapshot()
+			c.After = m.snapshotForLog(now)
 		}
 		c.wasSecret = before.Secrets().IsConfidential(c.Vote().ID) || m.Secrets().IsConfidential(c.Vote().ID)
 		m.history.resultChanges = append(slices.Clip(m.history.resultChanges), c)
@@ -289,6 +292,12 @@ func (m *Meeting) logResultChanges(before *Meeting, cause ResultChange) {
 	}
 }
 
+// snapshotForLog returns a copy of the live vote r for the log of changed results.
+func (m *Meeting) snapshotForLog(r *Round) *Round {
+	m.history.logSharesVotes = true
+	return r.snapshot()
+}
+
 // precedesAnyClosing reports whether the meeting was closed after the vote r opened, even
 // if it has been reopened since.
 func (m *Meeting) precedesAnyClosing(r *Round) bool {
@@ -305,7 +314,7 @@ func (m *Meeting) replaceRemovedResult(r *Round, redeclared bool) bool {
 	if i < 0 {
 		return false
 	}
-	changes[i].After, changes[i].Redeclared = r.snapshot(), redeclared
+	changes[i].After, changes[i].Redeclared = m.snapshotForLog(r), redeclared
 	if !changes[i].changesResult() {
 		changes = slices.Delete(changes, i, i+1)
 	}
@@ -350,7 +359,7 @@ func (m *Meeting) followCompletedResults() {
 	var changes []ResultChange
 	for _, c := range m.history.resultChanges {
 		if now := findFunc(m.results(), c.Vote().isSameCountAs); c.undidDecision && now != nil {
-			c.After = now.snapshot()
+			c.After = m.snapshotForLog(now)
 		}
 		if c.changesResult() {
 			changes = append(changes, c)
@@ -380,10 +389,16 @@ func declaresResult(s Step) bool {
 // ResultChanges returns the changes to declared results, oldest first. Names have their
 // present spelling. A view from [Meeting.Public] lacks the changes to confidential votes,
 // and any reason that it shares with one.
-func (m *Meeting) ResultChanges() (changes []ResultChange) {
-	if len(m.history.resultChanges) == 0 {
+func (m *Meeting) ResultChanges() []ResultChange {
+	return m.resultChangesWhere(func(ResultChange) bool { return true })
+}
+
+// resultChangesWhere is like [Meeting.ResultChanges], but returns only the changes that match.
+func (m *Meeting) resultChangesWhere(matches func(ResultChange) bool) (changes []ResultChange) {
+	if !slices.ContainsFunc(m.history.resultChanges, matches) {
 		return nil
 	}
+
 	reasons, secrets := map[uint64]string{}, cmp.Or(m.history.withheld, &Secrets{})
 	for _, b := range m.unredacted().explanations {
 		reasons[b.Seq] = b.Reason
@@ -394,7 +409,7 @@ func (m *Meeting) ResultChanges() (changes []ResultChange) {
 		}
 	}
 	for _, c := range m.history.resultChanges {
-		if secrets.isChangeConfidential(c) {
+		if !matches(c) || secrets.isChangeConfidential(c) {
 			continue
 		}
 		present := m.Round(c.Vote().ID)
@@ -408,8 +423,16 @@ func (m *Meeting) ResultChanges() (changes []ResultChange) {
 // NetResultChanges is like [Meeting.ResultChanges], but omits successive corrections that
 // together leave a result as it was. It keeps them if the outcome differed in between,
 // or if the meeting declared or decided any of them.
-func (m *Meeting) NetResultChanges() (changes []ResultChange) {
-	for _, c := range m.ResultChanges() {
+func (m *Meeting) NetResultChanges() []ResultChange { return withoutCancelled(m.ResultChanges()) }
+
+// NetChangesTo returns the [Meeting.NetResultChanges] that led to the present result of r.
+func (m *Meeting) NetChangesTo(r *Round) []ResultChange {
+	return withoutCancelled(m.resultChangesWhere(func(c ResultChange) bool { return c.Vote().ID == r.ID }))
+}
+
+// withoutCancelled returns all without the corrections that cancel each other out.
+func withoutCancelled(all []ResultChange) (changes []ResultChange) {
+	for _, c := range all {
 		changes = withoutCancelledTail(append(changes, c))
 	}
 	return changes

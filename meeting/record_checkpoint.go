@@ -26,15 +26,14 @@ func rebuildsMeeting(b Body) bool {
 	return false
 }
 
-// noteRebuild adds a checkpoint if one is due. The last event must have rebuilt m, and
-// earlierChanges must be the log of changed results before that event.
+// noteRebuild adds a checkpoint if one is due. The last event must have rebuilt m.
 //
-// If the event logged a change, the checkpoint waits for the next rebuild. Until then the
+// If the event logged a changed result, the checkpoint waits for the next rebuild. Until then the
 // logged result shares memory with the live vote, which later events modify.
-func (m *Meeting) noteRebuild(earlierChanges []ResultChange) {
+func (m *Meeting) noteRebuild() {
 	h := &m.history
 	h.workSinceCheckpoint += len(h.done) + len(m.Units)
-	if h.workSinceCheckpoint >= checkpointInterval && slices.Equal(h.resultChanges, earlierChanges) {
+	if h.workSinceCheckpoint >= checkpointInterval && !h.logSharesVotes {
 		h.addCheckpoint()
 	}
 }
@@ -96,7 +95,5 @@ func (h *history) advance(earlier *Meeting, seq uint64) {
 		}
 	}
 
-	for _, s := range h.trail[earlier.history.last.Seq:seq] {
-		earlier.applyStep(s)
-	}
+	earlier.replaySteps(h.trail[earlier.history.last.Seq:seq], nil)
 }

@@ -98,8 +98,9 @@ func TestCopyLater_KeepsPublicViewRedacted(t *testing.T) {
 func TestAsOf_StartsAtCheckpointAfterManyUndos(t *testing.T) {
 	r := newHarnessAt(t, "called")
 	for range checkpointInterval / len(r.m.InForce()) {
-		r.do(DecisionMade{"slip", "Mua máy"})
-		r.do(Undone{r.m.Head().Seq})
+		r.do(DecisionMade{"first", "Mua máy"}, DecisionMade{"second", "Thuê máy"})
+		r.undo()
+		r.undo()
 	}
 
 	if len(r.m.history.checkpoints) == 0 {

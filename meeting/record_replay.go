@@ -27,7 +27,7 @@ func (m *Meeting) rebuild(done []Step) {
 // replaceState overwrites m with again, which was built from done, but keeps the history of m.
 func (m *Meeting) replaceState(again *Meeting, done []Step) {
 	again.history = m.history
-	again.history.done = done
+	again.history.done, again.history.lacksLastEvent, again.history.logSharesVotes = done, false, false
 	again.arrangeTypedLines()
 	*m = *again
 }
@@ -95,12 +95,11 @@ func (facts factHistory) simulate(done []Step, known int, check func(m *Meeting,
 // Replay applies the meeting's events again from the start, and calls the given
 // function with each event and the state before it. The function must not
 // modify or retain that state, which is reused for the next event.
+//
+// Unlike [Meeting.StatesAfter], it takes shortcuts. The state before an undo may lack the effect of
+// the undone event, and typed decisions and actions may not have their order or their items yet.
 func (m *Meeting) Replay(visit func(before *Meeting, s Step)) {
-	before := &Meeting{}
-	for _, s := range m.history.trail {
-		visit(before, s)
-		before.applyStep(s)
-	}
+	new(Meeting).replaySteps(m.history.trail, visit)
 }
 
 // StatesAfter yields, in order, the state of the meeting after each of the events with the given numbers. It is
@@ -120,19 +119,16 @@ func (m *Meeting) StatesAfter(seqs iter.Seq[uint64]) iter.Seq[*Meeting] {
 // ReplayCorrections is like [Meeting.Replay], but visits only [Revised], [Retracted] and
 // [CountReopened], and also gives the state after each.
 func (m *Meeting) ReplayCorrections(visit func(before, after *Meeting, s Step)) {
-	state, applied := &Meeting{}, 0
-	for i, s := range m.history.trail {
+	state := &Meeting{}
+	for _, s := range m.history.trail {
 		switch s.Body.(type) {
 		case Revised, Retracted, CountReopened:
-			for _, earlier := range m.history.trail[applied:i] {
-				state.applyStep(earlier)
-			}
+			m.history.advance(state, s.Event.Seq-1)
 			before := *state
 			if _, changesInPlace := s.Body.(CountReopened); changesInPlace {
 				before.rebuild(before.history.done)
 			}
 			state.applyStep(s)
-			applied = i + 1
 			visit(&before, state, s)
 		}
 	}

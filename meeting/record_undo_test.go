@@ -226,7 +226,8 @@ func TestClosed_AllowsOnlyCorrections(t *testing.T) {
 // that the meeting itself is unchanged.
 func TestReplay_VisitsEachEventWithPriorState(t *testing.T) {
 	r := newHarnessAt(t, "planned")
-	r.do(ItemNoted{"i1", "một"}, ItemNoted{"i1", "hai"})
+	r.do(ItemNoted{"i1", "một"}, ItemNoted{"i1", "hai"}, ItemNoted{"i1", "nhầm"})
+	r.undo()
 	r.undo()
 	r.do(ItemNoted{"i1", "ba"})
 	var notes []string
@@ -240,7 +241,7 @@ func TestReplay_VisitsEachEventWithPriorState(t *testing.T) {
 			notes = append(notes, it.Note)
 		}
 	})
-	if got := strings.Join(notes[len(notes)-4:], ","); seq != r.m.Head().Seq || got != ",một,hai,một" {
+	if got := strings.Join(notes[len(notes)-6:], ","); seq != r.m.Head().Seq || got != ",một,hai,hai,hai,một" {
 		t.Errorf("%d events were visited, and the notes were %s", seq, got)
 	}
 	if note := r.m.Item("i1").Note; note != "ba" {

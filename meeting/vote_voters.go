@@ -59,10 +59,10 @@ func (r *Round) membersPresent(m *Meeting) map[ID]bool {
 func among(members map[ID]bool) func(*Unit) bool { return func(u *Unit) bool { return members[u.ID] } }
 
 // latestVoters returns the vote that most likely has the voters whom r is about to get: r itself
-// if it has any, or else the vote before it. Sharing its lists keeps a meeting of many votes and
+// if it has any, or else the vote before it. Sharing its list keeps a meeting of many votes and
 // many members quick to replay.
 func (r *Round) latestVoters(m *Meeting) *Round {
-	if r.Cards != nil || len(m.Rounds) == 0 {
+	if r.Electorate != nil || len(m.Rounds) == 0 {
 		return r
 	}
 	return m.Rounds[len(m.Rounds)-1]
@@ -91,14 +91,14 @@ func (r *Round) setElectorate(m *Meeting, isVoter func(*Unit) bool) {
 		if different != nil {
 			different = append(different, u.ID)
 		} else if voters == len(likely) || likely[voters] != u.ID {
-			different = append(slices.Clone(likely[:voters]), u.ID)
+			different = append(append(make([]ID, 0, len(m.Units)), likely[:voters]...), u.ID)
 		}
 		if u.Status != Present {
 			r.Left = append(r.Left, u.ID)
 		}
 		voters++
 	}
-	r.Electorate, r.Members = different, r.unlisted+voters+others
+	r.Electorate, r.Members = slices.Clip(different), r.unlisted+voters+others
 	if different == nil && voters > 0 {
 		r.Electorate = likely[:voters:voters]
 	}
@@ -127,6 +127,24 @@ func (r *Round) electorateSet() map[ID]bool {
 		voters[id] = true
 	}
 	return voters
+}
+
+// MembersOutside returns the members of m who are not in the Electorate of the vote r, in order.
+func (m *Meeting) MembersOutside(r *Round) (others []*Unit) {
+	rest := r.Electorate // it is in member order, and a set of it is slow to build
+	for _, u := range m.Units {
+		if len(rest) > 0 && rest[0] == u.ID {
+			rest = rest[1:]
+		} else {
+			others = append(others, u)
+		}
+	}
+	if len(rest) == 0 {
+		return others
+	}
+
+	voters := r.electorateSet() // m lacks one of them, as a view from LeavingOut may
+	return filter(others, func(u *Unit) bool { return !voters[u.ID] })
 }
 
 // updateDepartedVoters sets r.Left to the voters who are no longer present.

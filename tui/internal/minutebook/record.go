@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/slice"
 )
 
 // A record holds what can be learnt from one meeting without the others. It never
@@ -157,13 +158,15 @@ func (r actionReader) markRemovedSecrets(secrets meeting.Secrets) {
 	if !slices.ContainsFunc(r.assigned, func(c *actionCopy) bool { return c.now == nil && !c.isSecret }) {
 		return
 	}
-	r.Record.Replay(func(before *meeting.Meeting, _ meeting.Step) {
-		for _, d := range before.Actions {
+
+	seqs := slice.Map(r.Record.Trail(), func(s meeting.Step) uint64 { return s.Event.Seq })
+	for then := range r.Record.StatesAfter(slices.Values(seqs)) {
+		for _, d := range then.Actions {
 			if c := r.byID[d.ID]; c != nil && c.now == nil {
 				c.isSecret = c.isSecret || secrets.HasItem(d.Item) || secrets.IsConfidential(d.Decision)
 			}
 		}
-	})
+	}
 }
 
 // add notes a wording of an action, and returns the action's history.

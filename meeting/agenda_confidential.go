@@ -282,18 +282,18 @@ func (s Secrets) IsEntryConfidential(key EntryKey) bool {
 		return false
 	}
 	key = cmp.Or(key.ReportOfAnnex(), key)
-	parts := strings.Split(string(key), "/")
-	if parts[0] == entrykey.Heading {
-		return s.ids[ID(parts[len(parts)-1])]
+	kind, ids, _ := strings.Cut(string(key), "/")
+	if kind == entrykey.Heading {
+		return s.ids[ID(key[strings.LastIndex(string(key), "/")+1:])]
 	}
-	if parts[0] == entrykey.ChangedResult {
+	if kind == entrykey.ChangedResult {
 		hasKey := func(c ResultChange) bool { return c.Key() == key }
 		return s.isChangeConfidential(findFunc(s.m.history.resultChanges, hasKey))
 	}
 	if placed := s.m.SectionOf(key).AgendaItemID(); s.HasItem(placed) || (placed != "" && key.IsTypedText()) {
 		return s.HasItem(placed) || s.debates[key]
 	}
-	return slices.ContainsFunc(parts[1:], func(id string) bool { return s.ids[ID(id)] || s.HasItem(ID(id)) })
+	return slices.ContainsFunc(strings.Split(ids, "/"), func(id string) bool { return s.ids[ID(id)] || s.HasItem(ID(id)) })
 }
 
 // hidesAnyTextOfEntry reports whether the public minutes hide any text of the
@@ -529,7 +529,9 @@ func (m *Meeting) forEachLineOfMeetingText(visit func(string)) {
 			visit(line)
 		}
 	}
-	VisitTexts(m, split)
+	state := *m
+	state.Rounds = copyAndModifyEach(m.Rounds, func(r *Round) { r.Cards = nil }) // their holdings have their texts
+	VisitTexts(&state, split)
 	VisitTexts(m.ResultChanges(), split)
 	for _, wording := range m.history.edits.wordings {
 		VisitTexts(wording.Lines, split)

@@ -219,10 +219,10 @@ func (s Secrets) isPublicEvent(step Step) bool {
 // agenda item, only the heading's first line is included.
 func (s Secrets) publicMinutesEdits() minutesEdits {
 	all := s.m.history.edits
-	public := minutesEdits{map[EntryKey]EntryWording{}, map[SectionID][]EntryKey{}, map[EntryKey]SectionID{}}
-	for key, wording := range all.wordings {
-		if !s.IsEntryConfidential(key) {
-			public.wordings[key] = wording
+	public := minutesEdits{maps.Clone(all.wordings), map[SectionID][]EntryKey{}, maps.Clone(all.sections)}
+	for key := range all.wordings {
+		if s.IsEntryConfidential(key) {
+			delete(public.wordings, key)
 		}
 	}
 	for item := range s.items {
@@ -237,7 +237,6 @@ func (s Secrets) publicMinutesEdits() minutesEdits {
 			public.orders[section] = slices.DeleteFunc(slices.Clone(keys), s.IsEntryConfidential)
 		}
 	}
-	maps.Copy(public.sections, all.sections)
 	if s.hidesCallToOrderUnasked() {
 		delete(public.sections, entrykey.StartTime) // it returns to the head of the minutes
 	}

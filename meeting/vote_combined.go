@@ -618,6 +618,9 @@ func Clauses(text string) (lead string, clauses []string) {
 		for _, form := range [][2]string{{"", "."}, {"", ")"}, {"(", ")"}} {
 			marks, found := strings.Fields(numbering), []int(nil)
 			for i, word := range words[:max(0, len(words)-1)] {
+				if !strings.HasSuffix(word, form[1]) {
+					continue
+				}
 				isNextLabel := len(found) < len(marks) && word == form[0]+marks[len(found)]+form[1]
 				if isNextLabel && (i == 0 || !precedesCrossReference(words[i-1])) {
 					found = append(found, i)

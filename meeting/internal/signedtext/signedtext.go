@@ -118,7 +118,7 @@ func Decode(pieces []string) ([]Document, error) {
 // checkCharacters returns an error if the JSON text has a control character other than a line break,
 // either as itself or as an escape.
 func checkCharacters(text string) error {
-	isUnsafe := func(r rune) bool { return r != '\n' && unicode.In(r, unicode.Cc, unicode.Bidi_Control) }
+	isUnsafe := func(r rune) bool { return r != '\n' && (unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)) }
 	if strings.ContainsFunc(text, isUnsafe) {
 		return errForm
 	}

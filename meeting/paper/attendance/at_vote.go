@@ -28,16 +28,12 @@ type missedVote struct{ gone, late, uncalled, uncounted []*meeting.Unit }
 
 // whoMissed returns the members who attended the meeting but missed the vote r.
 func (w *Writer) whoMissed(r *meeting.Round) (missed missedVote) {
-	accountedFor := make(map[meeting.ID]bool, len(r.Electorate))
-	for _, id := range slices.Concat(r.Electorate, r.Interested) {
-		accountedFor[id] = true
-	}
-	for _, u := range w.M.Units {
+	for _, u := range w.M.MembersOutside(r) {
 		moves := u.Stay()
 		joinedLater := u.Joined != nil && u.Joined.At.After(r.Opened)
 		presentAtVote := isPresentAt(moves, VoteTime(r))
 		switch {
-		case accountedFor[u.ID] || len(moves) == 0 || joinedLater || !w.M.HasVote(u):
+		case slices.Contains(r.Interested, u.ID) || len(moves) == 0 || joinedLater || !w.M.HasVote(u):
 		case r.ProxyOrPostalMethodOf(u.ID) != "":
 		case r.Unknown.Present || r.Present > len(r.Electorate): // u may have voted without being named
 		case u.Resigned != nil && !u.Resigned.At.After(VoteTime(r)):
@@ -53,6 +49,14 @@ func (w *Writer) whoMissed(r *meeting.Round) (missed missedVote) {
 		}
 	}
 	return missed
+}
+
+// VotersWhoCame returns the number of listed members with a vote who attended at any time.
+func (w *Writer) VotersWhoCame() int {
+	if w.votersWhoCame == nil {
+		w.votersWhoCame = new(w.M.WithVotersOnly().Came())
+	}
+	return *w.votersWhoCame
 }
 
 // MissedVoteSentences names the members who attended the meeting but missed the
@@ -118,8 +122,11 @@ func isPresentJustBefore(moves []meeting.Move, at time.Time) bool {
 // starts with a space. It is empty if every member has a vote, or unless r gives
 // each candidate a grade.
 func (w *Writer) NonVotersSentence(r *meeting.Round) string {
+	if !r.RatesEveryCandidate() {
+		return ""
+	}
 	without := len(w.M.Units) - len(w.M.WithVotersOnly().Units)
-	if without == 0 || !r.RatesEveryCandidate() {
+	if without == 0 {
 		return ""
 	}
 	return " " + w.Localise(lang.Text{

@@ -10,8 +10,9 @@ import (
 // A Writer words the attendance of one meeting, for one document.
 type Writer struct {
 	*prose.Writer
-	terms       *terms.Writer
-	rollCallEnd time.Time // cache for RollCallTime
+	terms         *terms.Writer
+	rollCallEnd   time.Time // cache for RollCallTime
+	votersWhoCame *int      // cache for VotersWhoCame
 }
 
 // NewWriter returns a Writer for the document that p builds.

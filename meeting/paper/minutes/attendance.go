@@ -3,6 +3,7 @@ package minutes
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -217,7 +218,7 @@ func (w *writer) withItem(remark string, at time.Time) string {
 // publicItemAt returns the public item that began last before the given time, and its span. The item is
 // nil if none had begun.
 func (w *writer) publicItemAt(at time.Time) (item *meeting.Item, latest meeting.Span) {
-	for _, it := range w.M.Public().Items {
+	for _, it := range w.Public().Items {
 		for _, s := range it.Spans {
 			if !s.From.After(at) && !s.From.Before(latest.From) && !w.M.IsOnlyInProgramme(it) {
 				item, latest = it, s
@@ -232,19 +233,38 @@ func (w *writer) publicItemAt(at time.Time) (item *meeting.Item, latest meeting.
 func (w *writer) wroteElsewhere(it *meeting.Item, from, to time.Time) bool {
 	position := func(id meeting.ID) int { return slices.Index(w.M.Items, w.M.Item(id)) }
 	last := it.ID
-	for _, s := range w.M.Trail() {
+	for _, s := range w.editsBetween(from, to) {
 		edit, _ := s.Body.(meeting.MinutesEdited)
-		if !s.Event.Occurred.After(from) || s.Event.Occurred.After(to) {
-			continue
-		}
 		for _, e := range edit.Entries {
 			last = cmp.Or(w.M.SectionOf(e.Key).AgendaItemID(), it.ID)
-			if position(last) > position(it.ID) {
+			if last != it.ID && position(last) > position(it.ID) {
 				return true
 			}
 		}
 	}
 	return last != it.ID
+}
+
+// editsBetween returns the edits of the minutes that were made after the time from and no later than to, in
+// the order of the record.
+func (w *writer) editsBetween(from, to time.Time) []*meeting.Step {
+	if w.editsByTime == nil {
+		w.editsByTime = []*meeting.Step{}
+		for i, trail := 0, w.M.Trail(); i < len(trail); i++ {
+			if isEdit(trail[i]) {
+				w.editsByTime = append(w.editsByTime, &trail[i])
+			}
+		}
+		slices.SortFunc(w.editsByTime, func(a, b *meeting.Step) int { return a.Event.Occurred.Compare(b.Event.Occurred) })
+	}
+
+	firstAfter := func(t time.Time) int {
+		return sort.Search(len(w.editsByTime), func(i int) bool { return w.editsByTime[i].Event.Occurred.After(t) })
+	}
+	start := firstAfter(from)
+	edits := slices.Clone(w.editsByTime[start:max(start, firstAfter(to))])
+	slices.SortFunc(edits, func(a, b *meeting.Step) int { return cmp.Compare(a.Event.Seq, b.Event.Seq) })
+	return edits
 }
 
 // writeMembersByStatus lists the members who were present, excused, absent or not marked. It

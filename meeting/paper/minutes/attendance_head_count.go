@@ -82,7 +82,7 @@ func (w *writer) openingCount() (_ meeting.TimedHeadCount, isRecounted bool) {
 // minutes name as present.
 func (w *writer) turnoutOfOpening(opening meeting.TimedHeadCount) meeting.Turnout {
 	t := w.M.TurnoutAt(opening.At)
-	t.Present = max(t.Present, w.M.WithVotersOnly().Came())
+	t.Present = max(t.Present, w.attendance.VotersWhoCame())
 	t.Members = max(t.Members, t.Present)
 	return t
 }

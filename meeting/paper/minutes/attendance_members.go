@@ -330,7 +330,7 @@ func (w *writer) turnoutUnderAttendanceItem() (sentence string, isInHead bool) {
 		t.Members, t.Unknown = first.Members, first.Unknown
 	}
 
-	then := w.attendanceChangesSince(w.attendance.RollCallTime())[0].present
+	then := w.attendanceChangesSinceRollCall()[0].present
 	if first := slices.IndexFunc(w.M.HeadCounts, meeting.TimedHeadCount.ReplacesRollCall); first >= 0 {
 		then = cmp.Or(w.M.HeadCounts[first].Present, t.Present) // a sign-in sheet may have no number
 	}

@@ -47,7 +47,7 @@ func (w *writer) writeClosedSession(it *meeting.Item) {
 // closedPeriods returns the periods in which a confidential item was taken in closed session. There is
 // at least one, although its times may be unknown.
 func (w *writer) closedPeriods(it *meeting.Item) []meeting.Span {
-	spans := slices.Clone(w.M.Public().Item(it.ID).Spans)
+	spans := slices.Clone(w.Public().Item(it.ID).Spans)
 	if len(spans) == 0 {
 		spans = []meeting.Span{{}}
 	}

@@ -20,6 +20,7 @@ func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
 		return entries
 	}
 
+	all = slices.Grow(all, len(entries))
 	for _, e := range entries {
 		hides := w.rewordingHidesCorrection(e)
 		agrees := hides && w.lacksOnlyNotes(e)
@@ -37,13 +38,13 @@ func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
 		source.repeats = true
 		all = append(all, w.newMinutesEntry(meeting.EntryKey(entrykey.CorrectedCount+"/"+r.ID), source, func() {
 			// The passage may be printed apart from the motion. A note on a changed result quotes that itself.
-			if r.IsMotion() && (!agrees || len(votes.ChangesTo(w.M, r)) == 0) {
+			if r.IsMotion() && (!agrees || len(w.M.NetChangesTo(r)) == 0) {
 				w.WriteMarkup(w.Localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), r.Subject)
 			}
 			w.votes.WriteCountCorrections(r)
 		}))
 		isChanged := slices.ContainsFunc(append(w.M.AmendmentsTo(r), r), func(x *meeting.Round) bool {
-			return len(votes.ChangesTo(w.M, x))+len(votes.NotedRewordings(w.M, x)) > 0
+			return len(w.M.NetChangesTo(x))+len(votes.NotedRewordings(w.M, x)) > 0
 		})
 		all[len(all)-1].Locked = isChanged && w.lacksCountCorrections(w.M.Wording(e.Key).Lines, r)
 	}
@@ -77,14 +78,14 @@ func (w *writer) predatesCorrection(key meeting.EntryKey, r *meeting.Round) bool
 		}
 	}
 	isLater := func(c meeting.ResultChange) bool { return c.Seq > typed }
-	return w.lacksCountCorrections(wording.Was, r) || slices.ContainsFunc(votes.ChangesTo(w.M, r), isLater)
+	return w.lacksCountCorrections(wording.Was, r) || slices.ContainsFunc(w.M.NetChangesTo(r), isLater)
 }
 
 // wasOnlyRenamed reports whether no correction of the election r changed more than a name. The
 // note on that name then says all that the secretary's words lack.
 func (w *writer) wasOnlyRenamed(r *meeting.Round) bool {
 	changesMore := func(c meeting.ResultChange) bool { return !c.KeepsResult() }
-	return !r.IsMotion() && len(r.CountCorrections) == 0 && !slices.ContainsFunc(votes.ChangesTo(w.M, r), changesMore)
+	return !r.IsMotion() && len(r.CountCorrections) == 0 && !slices.ContainsFunc(w.M.NetChangesTo(r), changesMore)
 }
 
 // minutesEntriesForUnreportedChanges returns an entry for each change to a result that the

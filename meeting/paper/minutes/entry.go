@@ -163,9 +163,11 @@ func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 }
 
 // SectionsWithoutWarnings is like [Sections] in the style of m. It is quicker, because it compares no
-// edit with the record.
+// edit with the record. Use it only to read the GeneratedLines.
 func SectionsWithoutWarnings(m *meeting.Meeting) []Section {
-	return newMinutesWriter(m, m.MinutesStyle()).sectionsForEditor()
+	w := newMinutesWriter(m, m.MinutesStyle())
+	w.omitsWarnings = true
+	return w.sectionsForEditor()
 }
 
 // sectionsForEditor is like buildSections, but also sets IsResult and GeneratedLines.
@@ -268,6 +270,17 @@ func FindEntry(sections []Section, key meeting.EntryKey) (*Section, *Entry) {
 		}
 	}
 	return nil, nil
+}
+
+// EntriesByKey returns the entries of sections by their keys.
+func EntriesByKey(sections []Section) map[meeting.EntryKey]*Entry {
+	index := map[meeting.EntryKey]*Entry{}
+	for _, s := range sections {
+		for i := range s.Entries {
+			index[s.Entries[i].Key] = &s.Entries[i]
+		}
+	}
+	return index
 }
 
 // generatedLines returns the text that the program generated for the passage e,

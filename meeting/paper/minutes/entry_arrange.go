@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -30,23 +31,20 @@ func headingEntry(section meeting.SectionID, blocks ...document.Block) Entry {
 // stays where the secretary placed it. If she never placed it, it goes under
 // other business.
 func (w *writer) applySecretaryOrderAndWording(generated []Section) []Section {
-	byKey := map[meeting.EntryKey]Entry{}
-	for _, s := range generated {
-		for _, e := range s.Entries {
-			byKey[e.Key] = e
-		}
-	}
+	index, none := EntriesByKey(generated), &Entry{}
+	byKey := func(key meeting.EntryKey) *Entry { return cmp.Or(index[key], none) }
+
 	sections := slices.Clone(generated)
 	for i, s := range generated {
 		keys := w.entryKeysInPrintedOrder(s, byKey)
 		if s.ID == meeting.OtherSection {
 			keys = append(keys, slices.DeleteFunc(w.M.EditedEntryKeys(), func(key meeting.EntryKey) bool {
-				return byKey[key].Key != "" || w.M.SectionOf(key) != "" || isRewordableStationery(key)
+				return byKey(key).Key != "" || w.M.SectionOf(key) != "" || isRewordableStationery(key)
 			})...)
 		}
-		sections[i].Entries = nil
+		sections[i].Entries = slices.Grow([]Entry(nil), len(keys))
 		for _, key := range keys {
-			if e, exists := w.entryWithSecretaryWording(key, byKey[key]); exists {
+			if e, exists := w.entryWithSecretaryWording(key, *byKey(key)); exists {
 				sections[i].Entries = append(sections[i].Entries, e)
 			}
 		}
@@ -58,8 +56,8 @@ func (w *writer) applySecretaryOrderAndWording(generated []Section) []Section {
 // the minutes, in printed order. The heading comes first. Next come the
 // passages that have a set position, chosen by the secretary or fixed by the
 // program. The remaining generated passages come last.
-func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]Entry) []meeting.EntryKey {
-	isHeading := func(key meeting.EntryKey) bool { return byKey[key].Kind == HeadingEntry }
+func (w *writer) entryKeysInPrintedOrder(s Section, byKey func(meeting.EntryKey) *Entry) []meeting.EntryKey {
+	isHeading := func(key meeting.EntryKey) bool { return byKey(key).Kind == HeadingEntry }
 	isUnordered := func(key meeting.EntryKey) bool { return isHeading(key) || w.keepsOrderOfEvents(key) }
 	order := meeting.SectionOrder{Keys: slices.DeleteFunc(slices.Clone(w.M.EntryOrderInSection(s.ID)), isUnordered)}
 	var fixed, later []meeting.EntryKey

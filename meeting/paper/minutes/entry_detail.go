@@ -39,7 +39,7 @@ func (w *writer) isLeftToSecretary(key meeting.EntryKey) bool {
 // entry with the given key. It does not in the record for disputes, or if she reworded that entry.
 func (w *writer) givesWay(key meeting.EntryKey, d meeting.Detail) bool {
 	isHers := func(own meeting.EntryKey) bool {
-		return own.Detail() == d && w.isTypedOver(own) && !w.M.Secrets().IsEntryConfidential(own)
+		return own.Detail() == d && w.isTypedOver(own) && !w.Secrets().IsEntryConfidential(own)
 	}
 	return !w.forDisputes && !w.isTypedOver(key) && slices.ContainsFunc(w.M.EditedEntryKeys(), isHers)
 }

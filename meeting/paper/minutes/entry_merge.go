@@ -3,6 +3,7 @@ package minutes
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"thuky/meeting"
 )
@@ -38,8 +39,12 @@ func MergeEdit(
 	m *meeting.Meeting, b meeting.MinutesEdited, lastSeenEvent uint64, newID func() meeting.ID,
 ) (merged meeting.MinutesEdited, conflicts []Conflict) {
 	base := m.AsOf(lastSeenEvent)
-	was, now := Sections(base, base.MinutesStyle()), Sections(m, m.MinutesStyle())
-	merged.Orders = withoutEntriesMovedOnOtherDevices(b.Orders, was, now)
+	was := sync.OnceValue(func() []Section { return Sections(base, base.MinutesStyle()) })
+	now := sync.OnceValue(func() []Section { return Sections(m, m.MinutesStyle()) })
+	if len(b.Orders) > 0 {
+		merged.Orders = withoutEntriesMovedOnOtherDevices(b.Orders, was(), now())
+	}
+
 	for _, mine := range b.Entries {
 		theirs := m.Wording(mine.Key)
 		linesAgree := mayReplaceLines(base.Wording(mine.Key).Lines, theirs.Lines, mine.Lines)
@@ -57,7 +62,7 @@ func MergeEdit(
 			c := Conflict{mine.Key, meeting.TypedTextKey(newID())}
 			wording := meeting.EntryWording{Lines: words, Omit: mine.Omit}
 			merged.Entries = append(merged.Entries, meeting.EntryEdit{Key: c.Copy, EntryWording: wording})
-			merged.Orders = insertConflictCopy(merged.Orders, slices.Concat(now, was), c)
+			merged.Orders = insertConflictCopy(merged.Orders, slices.Concat(now(), was()), c)
 			conflicts = append(conflicts, c)
 		}
 	}

@@ -198,7 +198,7 @@ func voteFactReader(rounds []*meeting.Round, motion func(*meeting.Meeting, *meet
 }
 
 func resultFacts(m *meeting.Meeting, r *meeting.Round) string {
-	changes := slices.DeleteFunc(votes.ChangesTo(m, r), meeting.ResultChange.KeepsResult)
+	changes := slices.DeleteFunc(m.NetChangesTo(r), meeting.ResultChange.KeepsResult)
 	facts := fmt.Sprintln(r.State, r.Reversed, r.Until, r.OwnWords(), r.Rule.Quota, r.Settlement != nil,
 		len(changes), len(r.CountCorrections), len(r.Declined), len(r.Withdrawals), len(r.LevelDecisions))
 	for _, n := range r.Verdict.Names {

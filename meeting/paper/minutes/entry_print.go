@@ -144,7 +144,7 @@ func (w *writer) setPrintedTextOfTypedEntries(entries []*Entry, headingLevel int
 // areEquallyConfidential reports whether the passages a and b of the minutes are
 // both public or both confidential.
 func (w *writer) areEquallyConfidential(a, b *Entry) bool {
-	secrets := w.M.Secrets()
+	secrets := w.Secrets()
 	return secrets.IsEntryConfidential(a.Key) == secrets.IsEntryConfidential(b.Key)
 }
 

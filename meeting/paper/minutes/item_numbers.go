@@ -27,7 +27,7 @@ func (w *writer) itemsWithoutNumbers() (omitted []meeting.ID) {
 	if !w.IsVietnamese() {
 		return nil
 	}
-	m, mayHaveGap := w.M.Public(), w.M.IsEnteredAfterMeeting()
+	m, mayHaveGap := w.Public(), w.M.IsEnteredAfterMeeting()
 	for _, it := range m.Items {
 		heading := meeting.HeadingKey(meeting.ItemSection(it.ID))
 		// A heading that the secretary reworded with its number keeps that number.

@@ -67,7 +67,7 @@ func (w *writer) insertedListings() (entries []Entry) {
 // public view, because rewording the passage would copy its words into public
 // text.
 func (w *writer) minutesEntryForListing(l Listing) Entry {
-	public := w.M.Public()
+	public := w.Public()
 	return w.newMinutesEntry(meeting.EntryKey(l), entrySource{}, func() {
 		switch l {
 		case AgendaListing:
@@ -171,11 +171,11 @@ func (w *writer) tableOfThoseElected(m *meeting.Meeting) document.Table {
 // print in an [ActionsListing]. A passage that the secretary reworded stays.
 func (w *writer) hideActionsListedInTable(sections []Section) {
 	_, table := FindEntry(sections, meeting.EntryKey(ActionsListing))
-	if table == nil || !table.isPrinted() || w.M.Secrets().IsEntryConfidential(table.Key) || !w.isMinutes {
+	if table == nil || !table.isPrinted() || w.Secrets().IsEntryConfidential(table.Key) || !w.isMinutes {
 		return
 	}
 	inTable := map[meeting.ID]bool{}
-	for _, d := range w.actionsToList(w.M.Public()) {
+	for _, d := range w.actionsToList(w.Public()) {
 		inTable[d.ID] = true
 	}
 	for _, s := range sections {

@@ -157,6 +157,15 @@ type attendanceStep struct {
 	arrived, departed []string // names of the members who arrived or left at that time
 }
 
+// attendanceChangesSinceRollCall returns attendanceChangesSince for the time of the roll call. The caller must
+// not modify the result.
+func (w *writer) attendanceChangesSinceRollCall() []attendanceStep {
+	if w.sinceRollCall == nil {
+		w.sinceRollCall = w.attendanceChangesSince(w.attendance.RollCallTime())
+	}
+	return w.sinceRollCall
+}
+
 // attendanceChangesSince returns a timeline of how many members were present.
 // The first step is at start, and counts everyone who had arrived by then, even
 // if they had already left. A further step follows for each minute with an
@@ -262,7 +271,7 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 	}
 	return w.M.QuorumRuleAt(w.attendance.RollCallTime()).
 		Of(len(w.attendance.MeetingAtRollCall().Units),
-			w.attendanceChangesSince(w.attendance.RollCallTime())[0].present)
+			w.attendanceChangesSinceRollCall()[0].present)
 }
 
 // describeQuorumRule returns the quorum rule r in words.
@@ -288,7 +297,7 @@ func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
 // withCounts is set, it also reports each change in the number present. Each
 // sentence starts with a space.
 func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
-	counts := w.attendanceChangesSince(w.attendance.RollCallTime())
+	counts := slices.Clone(w.attendanceChangesSinceRollCall())
 	counts[0].quorumMet = w.quorumAtRollCall().Met
 	for i, c := range counts[1:] {
 		if withCounts && c.present != counts[i].present {

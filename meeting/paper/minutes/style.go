@@ -67,10 +67,10 @@ func PhrasesOmittedByConciseMinutes(m *meeting.Meeting) (phraseKeys []string) {
 // the two styles. The result is sections, plus any passage that she reworded in
 // the other style and that the current style lacks.
 func (w *writer) keepRewordingAcrossMinutesStyles(sections []Section) []Section {
-	isReworded := func(key meeting.EntryKey) bool { return !key.IsTypedText() && len(w.M.Wording(key).Lines) > 0 }
-	if !slices.ContainsFunc(w.M.EditedEntryKeys(), isReworded) || (!w.forDisputes && !w.M.HasSwitchedMinutesStyle()) {
+	if (!w.forDisputes && !w.M.HasSwitchedMinutesStyle()) || !w.needsOtherStyle(sections) {
 		return sections
 	}
+
 	other := newWriterInMode(w.M, mode{isMinutes: true, concise: !w.concise, forReading: w.forReading})
 	other.numberedView = w.numbered() // computing it would build these sections again
 	for _, s := range other.applySecretaryEditsToSections(other.generateSections()) {
@@ -92,6 +92,22 @@ func (w *writer) keepRewordingAcrossMinutesStyles(sections []Section) []Section 
 		}
 	}
 	return sections
+}
+
+// needsOtherStyle reports whether the secretary may have reworded a passage in the other style of minutes, given
+// the sections that this style generates.
+func (w *writer) needsOtherStyle(sections []Section) bool {
+	generated := EntriesByKey(sections)
+	return slices.ContainsFunc(w.M.EditedEntryKeys(), func(key meeting.EntryKey) bool {
+		wording, e := w.M.Wording(key), generated[key]
+		switch {
+		case key.IsTypedText(), w.isTypedLine(key), len(wording.Lines) == 0:
+			return false
+		case e == nil || e.Generated == nil:
+			return true
+		}
+		return !w.omitsWarnings && !slices.Equal(withoutHeaderRules(wording.Was), withoutHeaderRules(e.generatedLines()))
+	})
 }
 
 // rememberTextFromOtherMinutesStyle stores in the passage e the text that it

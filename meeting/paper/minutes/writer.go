@@ -24,8 +24,11 @@ type writer struct {
 	sharedChannel   meeting.Channel                 // the way in which everyone attended, if it is the same
 	votesByItem     map[meeting.ID][]*meeting.Round // cache for votesUnder
 	numberedView    *meeting.Meeting                // cache for numbered
+	editsByTime     []*meeting.Step                 // cache for editsBetween
+	sinceRollCall   []attendanceStep                // cache for attendanceChangesSinceRollCall
 	headingsApart   map[meeting.ID]bool             // the votes whose subheadings have passages of their own so far
 	nonVoters       meeting.Turnout                 // the members without a vote, if M leaves them out
+	omitsWarnings   bool                            // see SectionsWithoutWarnings
 	omitsOwners     bool                            // typed actions print without owners, which the notice lists apart
 }
 
@@ -71,7 +74,7 @@ func newWriterInMode(m *meeting.Meeting, mode mode) *writer {
 func (w *writer) writeTo(p *prose.Writer) {
 	w.Writer, w.terms, w.attendance, w.awards = p, terms.NewWriter(p), attendance.NewWriter(p), awards.NewWriter(p)
 	w.itemsByType, w.headingsApart = map[meeting.ItemType]meeting.ID{}, map[meeting.ID]bool{}
-	w.votesByItem = map[meeting.ID][]*meeting.Round{}
+	w.votesByItem, w.sinceRollCall = map[meeting.ID][]*meeting.Round{}, nil
 	w.votes = votes.NewWriter(p, votes.Options{
 		Concise: w.concise, ForReading: w.forReading, OmitsCorrections: w.isMinutes, IsNews: w.isNews, Minutes: w,
 		GivesEveryPost: w.citesList && !w.isMinutes,

@@ -102,6 +102,15 @@ func (w *Writer) inferHeadOffice() string {
 // chair of the meeting takes precedence. Otherwise the result is "" unless
 // exactly one person holds the office.
 func (w *Writer) officeHolderName(office string) string {
+	holder, isKnown := w.officeHolders[office]
+	if !isKnown {
+		holder = w.findOfficeHolder(office)
+		w.officeHolders[office] = holder
+	}
+	return holder
+}
+
+func (w *Writer) findOfficeHolder(office string) string {
 	holds := func(p meeting.Person) bool {
 		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool {
 			return name.Equal(officeWithoutOrganisation(s, w.M.Info), office)

@@ -1,6 +1,8 @@
 package prose
 
 import (
+	"sync"
+
 	"thuky/meeting"
 	"thuky/meeting/phrase"
 )
@@ -11,26 +13,42 @@ type Writer struct {
 	BlockWriter
 	M *meeting.Meeting
 
+	// Public and Secrets return M.Public() and M.Secrets(), which they work out only once.
+	Public  func() *meeting.Meeting
+	Secrets func() meeting.Secrets
+
 	// OwnPhrases replaces standard phrases in this document, in the meeting's
 	// language. The organisation's custom wording still takes precedence.
 	OwnPhrases phrase.Set
 	// UsedPhrases collects the keys of the custom phrases that the document
 	// uses, unless it is nil.
 	UsedPhrases map[string]bool
+
+	officeHolders map[string]string // cache for officeHolderName
 }
 
 // NewWriter returns a Writer for a document of m, with an empty body.
 func NewWriter(m *meeting.Meeting) *Writer {
-	w := &Writer{Formatter: NewFormatter(m), M: m}
+	w := &Writer{Formatter: NewFormatter(m)}
+	w.read(m)
 	w.clerk = w.clerkTitle()
 	return w
+}
+
+// read makes m the meeting of w.
+func (w *Writer) read(m *meeting.Meeting) {
+	w.M, w.Public, w.Secrets = m, sync.OnceValue(m.Public), sync.OnceValue(m.Secrets)
+	w.officeHolders = map[string]string{}
 }
 
 // Fork returns a Writer with the same wording as w and an empty body. It reads
 // m, which is the meeting of w or a filtered copy.
 func (w *Writer) Fork(m *meeting.Meeting) *Writer {
 	fork := *w
-	fork.M, fork.Body = m, nil
+	fork.Body = nil
+	if m != w.M {
+		fork.read(m)
+	}
 	return &fork
 }
 

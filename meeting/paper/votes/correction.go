@@ -53,7 +53,7 @@ func (w *Writer) writeSeatsLeftByCorrection(r *meeting.Round) {
 	changedAfterClose := func(c meeting.CountCorrection) bool { return c.AfterClose && c.ChangedOutcome }
 	leavesSeats := !r.IsMotion() && !r.RatesEveryCandidate() && r.Unsettled()
 	isFinal := w.M.Phase() == meeting.Ended && leavesSeats && w.M.LastRound(w.M.Election(r.Election)) == r
-	revisedAfterClose := isFinal && slices.ContainsFunc(ChangesTo(w.M, r), func(c meeting.ResultChange) bool {
+	revisedAfterClose := isFinal && slices.ContainsFunc(w.M.NetChangesTo(r), func(c meeting.ResultChange) bool {
 		return c.AfterClose && c.Before != nil && !c.Before.Unsettled()
 	})
 	if revisedAfterClose || (leavesSeats && slices.ContainsFunc(r.CountCorrections, changedAfterClose)) {

@@ -102,7 +102,7 @@ func (w *Writer) describeAttendanceAffectingVote(r *meeting.Round) (text string)
 		}, w.FormatCount(r.Written))
 	}
 	text += w.attendance.VotesCastAndQuorumNeededSentence(r)
-	if extraVotersCouldChangeResult(r, w.M.WithVotersOnly().Came()-r.Present-len(r.Interested)) {
+	if extraVotersCouldChangeResult(r, w.attendance.VotersWhoCame()-r.Present-len(r.Interested)) {
 		text += w.attendance.MissedVoteSentences(r)
 	}
 	return text

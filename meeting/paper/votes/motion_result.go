@@ -413,7 +413,7 @@ func (w *Writer) closedReversalSentence(r *meeting.Round) string {
 	if r.Reverses == nil {
 		return ""
 	}
-	earlier, secrets := w.M.Round(r.Reverses.Of), w.M.Secrets()
+	earlier, secrets := w.M.Round(r.Reverses.Of), w.Secrets()
 	hasEffect := r.Reverses.How == meeting.Reconsidered || r.Carried()
 	if !secrets.IsConfidential(r.ID) || secrets.IsConfidential(earlier.ID) || !hasEffect || earlier.Reversed == "" {
 		return ""

@@ -13,11 +13,6 @@ import (
 	"thuky/meeting/tally"
 )
 
-// ChangesTo returns the changes that led to the present result of r, oldest first.
-func ChangesTo(m *meeting.Meeting, r *meeting.Round) []meeting.ResultChange {
-	return slices.DeleteFunc(m.NetResultChanges(), func(c meeting.ResultChange) bool { return c.Vote().ID != r.ID })
-}
-
 // ChangesToRemovedResults returns the changes to votes that ended without a result or are
 // gone. It leaves out a vote that is open again, because it may yet get the same result.
 func ChangesToRemovedResults(m *meeting.Meeting) []meeting.ResultChange {
@@ -30,7 +25,7 @@ func ChangesToRemovedResults(m *meeting.Meeting) []meeting.ResultChange {
 // writeResultChanges writes a paragraph for each noted change to the declared result of r, and
 // says if r no longer follows from what preceded it.
 func (w *Writer) writeResultChanges(r *meeting.Round) {
-	for _, c := range ChangesTo(w.M, r) {
+	for _, c := range w.M.NetChangesTo(r) {
 		if w.NotesChange(c) {
 			w.WriteResultChange(c)
 		}
@@ -223,7 +218,7 @@ func (w *Writer) declarationTime(r *meeting.Round) (at time.Time, declared bool)
 	if len(r.LevelDecisions) > 0 {
 		return time.Time{}, false
 	}
-	if changes := ChangesTo(w.M, r); len(changes) > 0 {
+	if changes := w.M.NetChangesTo(r); len(changes) > 0 {
 		return r.Ended, changes[len(changes)-1].Redeclared
 	}
 	for _, c := range slices.Backward(r.CountCorrections) {

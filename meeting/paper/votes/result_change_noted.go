@@ -32,7 +32,7 @@ func (w *Writer) MayOmitChange(c meeting.ResultChange) bool {
 
 // mustDisclose reports whether the document cannot leave c to the full record, which omits confidential votes.
 func (w *Writer) mustDisclose(c meeting.ResultChange) bool {
-	return w.notesEveryCorrection() || w.M.Secrets().IsEntryConfidential(c.Key())
+	return w.notesEveryCorrection() || w.Secrets().IsEntryConfidential(c.Key())
 }
 
 // notesEveryCorrection reports whether the document also notes a correction that changes no

@@ -13,7 +13,7 @@ import (
 // amendment to it or of a winner's name were corrected after the vote. It writes nothing for a confidential
 // election, whose notes cannot be deleted.
 func (w *Writer) WriteWordingNotes(r *meeting.Round) {
-	if !r.IsMotion() && w.M.Secrets().IsConfidential(r.ID) {
+	if !r.IsMotion() && w.Secrets().IsConfidential(r.ID) {
 		return
 	}
 	for _, x := range append(w.M.AmendmentsTo(r), r) {

@@ -13,7 +13,7 @@ func TestWordsDiffer_AllowsChosenDayForQuarter(t *testing.T) {
 		"Soạn quy chế, hoàn thành trong **quý II**.\n- Phần một": false,
 		"Soạn quy chế, hoàn thành trước ngày 30/6.":              true,
 	} {
-		if got := wordsDiffer(m, meeting.Fact{Text: words, Due: "2031-06-15"}); got != want {
+		if got := NewActionReader(m).wordsDiffer(meeting.Fact{Text: words, Due: "2031-06-15"}); got != want {
 			t.Errorf("%q: got %t, want %t", words, got, want)
 		}
 	}

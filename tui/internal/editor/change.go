@@ -20,7 +20,7 @@ type MinutesChange struct {
 	seq       uint64               // the last event that read reflects
 	want      []paper.SectionState // only the sections that differ from read
 	// bases holds, for each action whose line has changed, the words that its
-	// owner and due date go with. See ReviseAction.
+	// owner and due date go with. See ActionReader.Revise.
 	bases    map[meeting.EntryKey]string
 	headings []meeting.HeadingEdit
 	// ends holds the unchanged entries that want leaves out. See withUnchangedEnds.
@@ -156,12 +156,12 @@ func numberedIDs(prefix meeting.ID) func() meeting.ID {
 // wantWithDetailsFrom returns a copy of c.want in which each changed action has
 // the owner and due date that its line gives in the meeting m.
 func (c MinutesChange) wantWithDetailsFrom(m *meeting.Meeting) []paper.SectionState {
-	want := slices.Clone(c.want)
+	want, actions := slices.Clone(c.want), NewActionReader(m)
 	for i := range want {
 		want[i].Entries = slices.Clone(want[i].Entries)
 		for j, e := range want[i].Entries {
 			if basis, changed := c.bases[e.Key]; changed {
-				want[i].Entries[j].Fact = ReviseAction(m, e.Fact, basis)
+				want[i].Entries[j].Fact = actions.Revise(e.Fact, basis)
 			}
 		}
 	}
@@ -227,5 +227,5 @@ type entryIndex func() map[meeting.EntryKey]*minutes.Entry
 
 // indexEntries returns an index of sections, which is built on first use.
 func indexEntries(sections []paper.Section) entryIndex {
-	return sync.OnceValue(func() map[meeting.EntryKey]*minutes.Entry { return entriesByKey(sections) })
+	return sync.OnceValue(func() map[meeting.EntryKey]*minutes.Entry { return minutes.EntriesByKey(sections) })
 }

@@ -163,7 +163,7 @@ func (b *Buffer) FactAtCursor(m *meeting.Meeting) (label.Kind, meeting.Fact) {
 		s = statement{Text: label.CutLabel(r.text), reread: kind == label.Action}
 	}
 	if s.reread {
-		return kind, ReviseAction(m, s.Fact, s.basis)
+		return kind, NewActionReader(m).Revise(s.Fact, s.basis)
 	}
 	return kind, s.Fact
 }
@@ -246,7 +246,8 @@ func (b *Buffer) assignActionAt(m *meeting.Meeting, at int, owner, due string) {
 		e.fact, e.factLines = s.Fact, lines
 	}
 	e.fact.Owner, e.fact.Due = owner, due
-	ownerInText, dueInText := detailsIn(m, e.fact.Text)
-	e.fact = withoutLabelledDetails(m, withMentions(e.fact, ownerInText, dueInText))
+	actions := NewActionReader(m)
+	ownerInText, dueInText := actions.detailsIn(e.fact.Text)
+	e.fact = actions.withoutLabelledDetails(withMentions(e.fact, ownerInText, dueInText))
 	b.editWithUndo(separate, func() { b.moveRemainingRowsToEntry(from, &e) })
 }

@@ -54,7 +54,7 @@ func (e *Editor) OfferOwners(c *ui.Context, r ui.OfferOwners) request.Request {
 // proposedOwner returns whoever the text of an action of m names or hints at, or "".
 func proposedOwner(m *meeting.Meeting, action string) string {
 	first, _, _ := strings.Cut(action, "\n")
-	named := editor.ReviseAction(m, meeting.Fact{Text: first}, "").Owner
+	named := editor.NewActionReader(m).Revise(meeting.Fact{Text: first}, "").Owner
 	return cmp.Or(named, label.PossibleOwner(m, label.Read(first).Words))
 }
 

@@ -119,11 +119,12 @@ func directionPayloads(c *ui.Context, lines []string) []meeting.Body {
 	bodies := []meeting.Body{used}
 
 	by := lastActionSpeaker(c.Meeting, c.Meeting.RunningItem())
+	actions := editor.NewActionReader(c.Meeting)
 	var details meeting.MinutesEdited // it also notes that the secretary's words give them, so that they print once
 	for _, line := range lines {
 		n := meeting.NewAction{ID: c.NewID(), By: by, Text: line}
 		bodies = append(bodies, meeting.ActionGiven{NewAction: n})
-		if read := editor.ReviseAction(c.Meeting, meeting.Fact{Text: line}, ""); read.Owner+read.Due != "" {
+		if read := actions.Revise(meeting.Fact{Text: line}, ""); read.Owner+read.Due != "" {
 			edit := meeting.EntryEdit{Key: meeting.ActionKey(n.ID), Fact: read}
 			details.Entries = append(details.Entries, edit)
 		}

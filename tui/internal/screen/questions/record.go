@@ -53,11 +53,12 @@ func (p Paragraph) isUnchangedIn(m *meeting.Meeting) bool {
 // markAsActions returns the edit that replaces each paragraph of an address with an action in the same words.
 func markAsActions(c *ui.Context, paragraphs []Paragraph) (edit meeting.MinutesEdited) {
 	m, actions := c.Meeting, map[meeting.EntryKey]meeting.EntryKey{}
+	reader := editor.NewActionReader(m)
 	var sections []meeting.SectionID
 	for _, p := range paragraphs {
 		action := meeting.EntryEdit{Key: meeting.ActionKey(c.NewID()), EntryWording: m.Wording(p.Key)}
 		words := name.NormalizeText(label.CutLabel(p.Text))
-		action.Fact = editor.ReviseAction(m, meeting.Fact{Text: words}, "")
+		action.Fact = reader.Revise(meeting.Fact{Text: words}, "")
 		edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: p.Key}, action)
 		actions[p.Key], sections = action.Key, append(sections, p.Section)
 	}

@@ -170,7 +170,7 @@ func DecodeChange(m *meeting.Meeting, encoded string) (MinutesChange, error) {
 	c.readByKey = indexEntries(c.read)
 	c.ends = map[meeting.SectionID]unchangedEnds{}
 
-	read := entriesByKey(c.read)
+	read := minutes.EntriesByKey(c.read)
 	for _, s := range d.Sections {
 		ends, fits := s.endsIn(c.read)
 		if !fits {

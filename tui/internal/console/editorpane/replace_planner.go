@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"thuky/meeting/name"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -57,29 +58,55 @@ func (x planner) planAllowedChanges() (_ *plan, refusal error) {
 		return p, nil
 	}
 
-	refused := x.refusedChanges(p.offers)
+	refused := x.takenNames(p.offers)
+	others := slices.DeleteFunc(slices.Clone(p.offers), func(o offer) bool {
+		return refused[o.change] || o.group == text.ReplaceOwnText
+	})
+	maps.Copy(refused, x.refusedChanges(others))
+
 	allowed := x.plan(reasonToCome, func(c change) bool { return !refused[c] })
 	allowed.offers = slices.DeleteFunc(allowed.offers, func(o offer) bool { return refused[o.change] })
 	return allowed, p.err
 }
 
-// refusedChanges returns the offers that the meeting would refuse even alone. It skips the secretary's own
-// text. A common name has hundreds of offers, few of which are refused, so it tries half of them at a time.
-func (x planner) refusedChanges(offers []offer) map[change]bool {
-	refused := map[change]bool{}
-	offers = slices.DeleteFunc(slices.Clone(offers), func(o offer) bool { return o.group == text.ReplaceOwnText })
-	for half := range slices.Chunk(offers, max(1, (len(offers)+1)/2)) {
-		p := x.planSources(reasonToCome, func(c change) bool {
-			return slices.ContainsFunc(half, func(o offer) bool { return o.change == c })
-		})
-
-		switch {
-		case p.err == nil:
-		case len(half) == 1:
-			refused[half[0].change] = true
-		default:
-			maps.Copy(refused, x.refusedChanges(half))
+// takenNames returns the offers that would give a member the name of another. One surname in place of another
+// causes dozens, which refusedChanges would be slow to find.
+func (x planner) takenNames(offers []offer) map[change]bool {
+	newNames := map[string]string{}
+	for _, o := range offers {
+		if o.group == text.ReplaceNames {
+			newNames[o.was] = name.NormalizeText(o.effects[0].now)
 		}
+	}
+
+	taken := map[change]bool{}
+	for _, u := range x.c.Meeting.Units {
+		renamed := u.NewUnit
+		if renamed.Name = newNames[u.Name]; renamed.Name != "" && x.c.Meeting.CheckMemberName(renamed) != nil {
+			taken[change{text.ReplaceNames, u.Name}] = true
+		}
+	}
+	return taken
+}
+
+// refusedChanges returns the offers that the meeting would refuse even alone. A common name has hundreds of
+// offers, few of which are refused, so it tries all of them, and then half of them at a time.
+func (x planner) refusedChanges(offers []offer) map[change]bool {
+	ticked := map[change]bool{}
+	for _, o := range offers {
+		ticked[o.change] = true
+	}
+
+	switch {
+	case len(offers) == 0 || x.planSources(reasonToCome, func(c change) bool { return ticked[c] }).err == nil:
+		return nil
+	case len(offers) == 1:
+		return ticked
+	}
+
+	refused := map[change]bool{}
+	for half := range slices.Chunk(offers, (len(offers)+1)/2) {
+		maps.Copy(refused, x.refusedChanges(half))
 	}
 	return refused
 }

@@ -97,7 +97,7 @@ func (s *moment) drawLiveMinutes(c *ui.Context, f widget.Frame) []string {
 	cache, item := &s.lastMinutes, ui.OrZero(c.CursorItem).ID
 	head := headBeforePapers(s.Screens.Meeting())
 	if cache.meetingID != c.MeetingID || (cache.head != head && !isMarkingAttendance(c)) {
-		*cache = cachedMinutes{meetingID: c.MeetingID, head: head, sections: paper.ItemSections(c.Meeting)}
+		*cache = cachedMinutes{meetingID: c.MeetingID, head: head, sections: itemSections(c)}
 	}
 	inputs := paneInputs{theme: f.Theme, lang: f.Lang, item: item, width: f.W, height: f.H}
 	if cache.inputs != inputs {
@@ -107,6 +107,16 @@ func (s *moment) drawLiveMinutes(c *ui.Context, f widget.Frame) []string {
 		cache.inputs, cache.lines = inputs, border.Draw(f, widget.Indent(p.Lines, margin))
 	}
 	return cache.lines
+}
+
+// itemSections returns the sections of the minutes for the agenda items.
+func itemSections(c *ui.Context) []paper.Section {
+	if !c.Meeting.Finishing() {
+		return paper.ItemSections(c.Meeting)
+	}
+
+	// The footer needs the whole minutes anyway, to count the lines to tidy.
+	return slices.DeleteFunc(slices.Clone(c.Entries()), func(s paper.Section) bool { return s.Item == nil })
 }
 
 // isMarkingAttendance reports whether the latest event marked attendance less than two seconds

@@ -28,6 +28,9 @@ var longInputs = []longInput{
 	{"(replace a common name)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.replaceAll(g.commonName(), "Xyz")
 	}},
+	{"(replace a name with another)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
+		w.replaceAll(g.commonName(), g.otherCommonName())
+	}},
 	{"(replace a term)", editableStates, ui.MinutesScreen, func(w *timedWalker, g *generator) {
 		w.replaceAll(g.term, "Forum")
 	}},

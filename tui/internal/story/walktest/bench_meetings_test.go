@@ -53,6 +53,8 @@ type vocabulary struct {
 
 	commonWord string // one of words
 	term       string // the program's word for the meeting
+
+	decisionLabel, actionLabel string
 }
 
 var vocabularies = map[lang.Lang]vocabulary{
@@ -67,7 +69,7 @@ var vocabularies = map[lang.Lang]vocabulary{
 			"hall|newsletter|£1,250|12 per cent|by 30 June|on Tuesday|accounts,|survey|lease|safety|treasurerr|proposal",
 		openings: "%s said that|%s asked whether|In reply, %s noted|According to %s,|The report by %s covered",
 
-		commonWord: "budget", term: "meeting",
+		commonWord: "budget", term: "meeting", decisionLabel: "Decision: ", actionLabel: "Action: ",
 	},
 	lang.Vietnamese: {
 		nameParts: [3]string{
@@ -80,7 +82,7 @@ var vocabularies = map[lang.Lang]vocabulary{
 			"25 triệu đồng|12%|trước ngày 30/6|quý II|khó khăn|giải pháp|nguyên liệu|truyền thông|sử lý|đề xuất",
 		openings: "Đồng chí %s cho rằng|Ông %s hỏi về|Bà %s đề nghị|Theo đại biểu %s,|Tham luận của %s nêu",
 
-		commonWord: "hội viên", term: "Hội nghị",
+		commonWord: "hội viên", term: "Hội nghị", decisionLabel: "Kết luận: ", actionLabel: "Giao việc: ",
 	},
 }
 
@@ -158,6 +160,13 @@ func (g *generator) anyMember() meeting.NewUnit { return g.setup.Units[g.random.
 // commonName returns the first word of the first member's name, which dozens share in a congress.
 func (g *generator) commonName() string { return strings.Fields(g.setup.Units[0].Name)[0] }
 
+// otherCommonName returns another first word of names. Putting it in place of commonName gives many
+// members the name of another.
+func (g *generator) otherCommonName() string {
+	all := strings.Split(g.nameParts[0], "|")
+	return all[(slices.Index(all, g.commonName())+1)%len(all)]
+}
+
 // membersWithCommonName returns the full names that start with commonName.
 func (g *generator) membersWithCommonName() (names []string) {
 	for _, member := range g.setup.Units {
@@ -221,7 +230,8 @@ func (g *generator) addPeople() {
 	}
 }
 
-// debate takes the roll, and writes all the text. The last debate is left running.
+// debate takes the roll, and writes all the text. Each motion is voted on while another member is out of
+// the room. The last debate is left running.
 func (g *generator) debate() {
 	bodies := []meeting.Body{meeting.ItemBegun{Item: story.ItemID(0)}}
 	for arrivals := range slices.Chunk(g.setup.Units, 5) {
@@ -237,8 +247,9 @@ func (g *generator) debate() {
 		action := meeting.NewAction{
 			ID: "a" + item.ID, Text: name.Capitalise(g.phrase(10)), Owner: g.anyMember().Name, Due: "2021-06-30",
 		}
-		bodies = append(bodies, meeting.ItemBegun{Item: item.ID}, g.minutesOf(item.ID, g.size.words/len(debates)),
-			meeting.ActionGiven{NewAction: action})
+		bodies = append(bodies, meeting.ItemBegun{Item: item.ID})
+		bodies = append(bodies, g.minutesOf(item.ID, g.size.words/len(debates))...)
+		bodies = append(bodies, meeting.ActionGiven{NewAction: action})
 		if i == 1 {
 			bodies = append(bodies, meeting.ConfidentialitySet{Item: item.ID, Confidential: true})
 		}
@@ -247,9 +258,11 @@ func (g *generator) debate() {
 			if i+3 >= len(debates) { // the last motion
 				question += " " + strings.Join(g.membersWithCommonName(), ", ")
 			}
-			g.record(append(bodies, g.motion("m"+item.ID, question)...)...)
+			away := []meeting.ID{g.anyMember().ID}
+			bodies = append(bodies, meeting.UnitsMarked{Units: away, Status: meeting.Left})
+			g.record(append(bodies, g.motion("m"+item.ID, question, g.size.members-len(away))...)...)
 			g.declare("m" + item.ID)
-			bodies = nil
+			bodies = []meeting.Body{meeting.UnitsMarked{Units: away, Status: meeting.Present}}
 		}
 	}
 	g.record(bodies...)
@@ -272,19 +285,31 @@ func (g *generator) rewordResults() {
 	g.record(edits...)
 }
 
-// minutesOf returns an edit that writes at least the given number of words under item.
-func (g *generator) minutesOf(item meeting.ID, words int) (edit meeting.MinutesEdited) {
+// minutesOf returns the edits that type at least the given number of words under item, one passage at
+// a time. The last two passages are a decision and an action.
+func (g *generator) minutesOf(item meeting.ID, words int) (edits []meeting.Body) {
 	order := meeting.SectionOrder{Section: meeting.ItemSection(item)}
-	for words > 0 {
-		entry := meeting.EntryEdit{Key: meeting.TypedTextKey(meeting.ID(fmt.Sprint(item, "t", len(order.Keys))))}
-		for range 1 + g.random.IntN(4) {
-			line := g.paragraph()
-			entry.Lines, words = append(entry.Lines, line), words-len(strings.Fields(line))
-		}
-		edit.Entries, order.Keys = append(edit.Entries, entry), append(order.Keys, entry.Key)
+	add := func(key func(meeting.ID) meeting.EntryKey, fact meeting.Fact, lines ...string) {
+		entry := meeting.EntryEdit{Key: key(meeting.ID(fmt.Sprint(item, "t", len(order.Keys)))), Lines: lines, Fact: fact}
+		order.Keys = append(slices.Clip(order.Keys), entry.Key)
+		edits = append(edits, meeting.MinutesEdited{
+			Entries: []meeting.EntryEdit{entry}, Orders: []meeting.SectionOrder{order},
+		})
 	}
-	edit.Orders = []meeting.SectionOrder{order}
-	return edit
+
+	for words > 0 {
+		lines := make([]string, 1+g.random.IntN(4))
+		for i := range lines {
+			lines[i] = g.paragraph()
+			words -= len(strings.Fields(lines[i]))
+		}
+		add(meeting.TypedTextKey, meeting.Fact{}, lines...)
+	}
+
+	decision, action := name.Capitalise(g.phrase(10)), name.Capitalise(g.phrase(10))
+	add(meeting.DecisionKey, meeting.Fact{Text: decision}, g.decisionLabel+decision)
+	add(meeting.ActionKey, meeting.Fact{Text: action, Owner: g.anyMember().Name}, g.actionLabel+action)
+	return edits
 }
 
 // paragraph returns two sentences about what a member said. The last full stop may be missing.
@@ -294,8 +319,8 @@ func (g *generator) paragraph() string {
 }
 
 // motion returns the events of a motion that has been counted.
-func (g *generator) motion(id meeting.ID, question string) []meeting.Body {
-	rule, voters := meeting.MotionRule(), g.size.members
+func (g *generator) motion(id meeting.ID, question string, voters int) []meeting.Body {
+	rule := meeting.MotionRule()
 	totals := tally.Totals{Returned: voters, Valid: voters, Names: []tally.Votes{{Agree: voters - 2, Disagree: 2}}}
 	return []meeting.Body{
 		meeting.RoundOpened{ID: id, Question: question, Rule: &rule},

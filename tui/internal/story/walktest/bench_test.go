@@ -125,7 +125,8 @@ func medians(runs []map[timedStep]time.Duration) map[timedStep]time.Duration {
 
 func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }
 
-// printSlowest prints the slowest step of each of the n slowest commands.
+// printSlowest prints the slowest step of each of the n slowest commands, and then the sum of the steps
+// that both meetings have.
 func printSlowest(steps []comparedStep, n int) {
 	slices.SortFunc(steps, func(a, b comparedStep) int { return cmp.Compare(b.congress, a.congress) })
 	fmt.Printf("%11s %10s %6s  %-11s  %s\n", "larger", "smaller", "growth", "meeting", "command: key")
@@ -136,14 +137,25 @@ func printSlowest(steps []comparedStep, n int) {
 			continue
 		}
 		isPrinted[s.command] = true
-
-		growth := "–"
-		if s.usual > 0 {
-			growth = fmt.Sprintf("×%.1f", s.congress.Seconds()/s.usual.Seconds())
-		}
-		fmt.Printf("%8.0f ms %7.1f ms %6s  %-11s  %s: %s\n",
-			milliseconds(s.congress), milliseconds(s.usual), growth, s.scenario, s.command, s.key)
+		s.print()
 	}
+
+	sum := comparedStep{command: "all steps", key: "sum"}
+	for _, s := range steps {
+		if s.usual > 0 {
+			sum.usual, sum.congress = sum.usual+s.usual, sum.congress+s.congress
+		}
+	}
+	sum.print()
+}
+
+func (s comparedStep) print() {
+	growth := "–"
+	if s.usual > 0 {
+		growth = fmt.Sprintf("×%.1f", s.congress.Seconds()/s.usual.Seconds())
+	}
+	fmt.Printf("%8.0f ms %7.1f ms %6s  %-11s  %s: %s\n",
+		milliseconds(s.congress), milliseconds(s.usual), growth, s.scenario, s.command, s.key)
 }
 
 // A stopwatch is a Bubble Tea model that times the program. Like Bubble Tea, it draws after each message.
@@ -170,15 +182,21 @@ func (s *stopwatch) measure(step timedStep, work func()) (took time.Duration) {
 // inBackground stands for the key in a step that times a background command.
 const inBackground = "in the background"
 
+// measureInBackground notes the time of work, which the named command needs but no key does.
+func (s *stopwatch) measureInBackground(command string, work func()) {
+	step := timedStep{command, inBackground}
+	s.longest[step] = max(s.longest[step], s.measure(step, work))
+}
+
 // timed returns a command that runs cmd, and notes its time and that of any commands in its result.
 func (s *stopwatch) timed(cmd tea.Cmd) tea.Cmd {
 	if cmd == nil {
 		return nil
 	}
 
-	step := timedStep{s.step.command, inBackground}
+	command := s.step.command
 	return func() (msg tea.Msg) {
-		s.longest[step] = max(s.longest[step], s.measure(step, func() { msg = cmd() }))
+		s.measureInBackground(command, func() { msg = cmd() })
 		if batch, ok := msg.(tea.BatchMsg); ok {
 			return tea.BatchMsg(slice.Map(batch, s.timed))
 		}
@@ -253,15 +271,15 @@ func (w *timedWalker) restart() {
 	if w.route.option != nil {
 		w.route.option(&options)
 	}
-	app, err := tui.New(w.Backend, options)
+
+	w.watch = stopwatch{step: timedStep{"(open)", "first frames"}, longest: w.watch.longest, size: w.prepared.source.size}
+	var err error
+	w.watch.measureInBackground("(open)", func() { w.watch.App, err = tui.New(w.Backend, options) })
 	if err != nil {
 		w.b.Fatal(err)
 	}
 
-	w.watch = stopwatch{
-		App: app, step: timedStep{"(open)", "first frames"}, longest: w.watch.longest, size: w.prepared.source.size,
-	}
-	w.App, w.Program, w.replayed = app, teadriver.Start(tb, &w.watch, 120, 36), w.prepared.meeting
+	w.App, w.Program, w.replayed = w.watch.App, teadriver.Start(tb, &w.watch, 120, 36), w.prepared.meeting
 	w.KeepProjectorOn()
 	w.atStart = w.situation()
 }

@@ -158,32 +158,31 @@ func renderTable(f widget.Frame, t document.Table) []string {
 	text, head, ruleStyle := f.Theme.Text, f.Theme.Strong, f.Theme.Rule
 	separator := ruleStyle.Render(" │ ")
 
+	// A record of ballot papers has thousands of cells, most of which are alike.
+	type cellKey struct {
+		column int
+		text   string
+	}
+	rendered := map[cellKey][]string{}
 	addRow := func(cells []string, style theme.Style, h int) {
-		wrapped := make([][]string, len(cells))
+		columns := make([][]string, len(cells))
 		for i, cell := range cells {
-			wrapped[i] = widget.Wrap(cell, widths[i])
-			h = max(h, len(wrapped[i]))
+			key := cellKey{i, cell}
+			if rendered[key] == nil {
+				rendered[key] = renderCell(cell, widths[i], t.Columns[i].Align, style)
+			}
+			columns[i] = rendered[key]
+			h = max(h, len(columns[i]))
 		}
 
+		parts := make([]string, len(cells))
 		for y := range h {
-			var parts []string
-			for i := range cells {
-				s := ""
-				if y < len(wrapped[i]) {
-					s = wrapped[i][y]
+			for i, lines := range columns {
+				if y < len(lines) {
+					parts[i] = lines[y]
+				} else {
+					parts[i] = strings.Repeat(" ", widths[i])
 				}
-				switch t.Columns[i].Align {
-				case document.Right:
-					s = widget.FitRight(s, widths[i])
-				case document.Center:
-					s = widget.Fit(strings.Repeat(" ", max(0, (widths[i]-widget.Width(s))/2))+s, widths[i])
-				default:
-					s = widget.Fit(s, widths[i])
-				}
-				if strings.TrimSpace(s) != "" { // blanks look the same in any style
-					s = style.Render(s)
-				}
-				parts = append(parts, s)
 			}
 			out = append(out, strings.Join(parts, separator))
 		}
@@ -209,11 +208,33 @@ func renderTable(f widget.Frame, t document.Table) []string {
 	if !t.NoHeader {
 		addRow(headers, head, 1)
 		out = append(out, rule("┼"))
+		clear(rendered) // the rows have another style
 	}
 	for _, r := range t.Rows {
 		addRow(r, text, max(1, int(t.Tall)))
 	}
 	return append(out, rule("┴"))
+}
+
+// renderCell returns the lines of a cell of a table, each with the given width.
+func renderCell(text string, width int, align document.Align, style theme.Style) []string {
+	lines := widget.Wrap(text, width)
+	for i, s := range lines {
+		switch align {
+		case document.Right:
+			s = widget.FitRight(s, width)
+		case document.Center:
+			s = widget.Fit(strings.Repeat(" ", max(0, (width-widget.Width(s))/2))+s, width)
+		default:
+			s = widget.Fit(s, width)
+		}
+
+		if strings.TrimSpace(s) != "" { // blanks look the same in any style
+			s = style.Render(s)
+		}
+		lines[i] = s
+	}
+	return lines
 }
 
 // renderSignatures returns the signature blocks side by side.

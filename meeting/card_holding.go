@@ -157,7 +157,7 @@ func (m *Meeting) proxyOrPostalVoteStateAt(h *TimedHolding, at time.Time) Holdin
 		return HoldingRevoked
 	}
 	if u := m.findListedMember(h.Principal); u != nil {
-		isMember, isPresent := attendanceLookupAt(at)(u)
+		isMember, isPresent := instant{at: at}.attendanceOf(u)
 		cameSince := slices.ContainsFunc(u.Stay(), func(mv Move) bool {
 			return mv.Status == Present && mv.At.After(h.Given) && !mv.At.After(at)
 		})
@@ -166,7 +166,7 @@ func (m *Meeting) proxyOrPostalVoteStateAt(h *TimedHolding, at time.Time) Holdin
 		}
 	}
 	if u := m.findListedMember(h.Holder); u != nil {
-		_, isPresent := attendanceLookupAt(at)(u)
+		_, isPresent := instant{at: at}.attendanceOf(u)
 		inHeadCount := u.wasUnmarkedAt(at) && m.headCountAt(at).ReplacesRollCall()
 		if !isPresent && !inHeadCount {
 			return HolderAbsent

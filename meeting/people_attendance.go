@@ -509,7 +509,7 @@ var _ = registerEvent[AttendanceCounted]()
 func (AttendanceCounted) Kind() string { return "attendance-counted/1" }
 
 func (b AttendanceCounted) check(m *Meeting, at time.Time) error {
-	listed, marked := m.countListedVoters(currentAttendanceOf, matchEveryMember)
+	listed, marked := m.countListedVoters(rightNow, nil)
 	was, now := m.HeadCount().UnknownTotals(), b.UnknownTotals()
 	forgetsMembers, forgetsPresent := now.Members && !was.Members, now.Present && !was.Present
 	forgets := forgetsMembers || forgetsPresent
@@ -571,7 +571,7 @@ func checkPeopleCount(numbers ...int) error {
 // a missing member to the list during the meeting does not increase the total
 // number of members.
 func (m *Meeting) HasPartialMemberList() bool {
-	listed, _ := m.countListedVoters(currentAttendanceOf, matchEveryMember)
+	listed, _ := m.countListedVoters(rightNow, nil)
 	return m.HeadCount().UnknownTotals().Members || m.Turnout().Members > listed
 }
 
@@ -638,7 +638,7 @@ type Turnout struct {
 // Turnout returns how many members have a vote now, and how many of them are
 // present.
 func (m *Meeting) Turnout() Turnout {
-	return m.turnoutWithHeadCount(m.lastHeadCount(), currentAttendanceOf)
+	return m.turnoutWithHeadCount(m.lastHeadCount(), rightNow)
 }
 
 // TurnoutIfVoteOpenedNow returns how many members could take part in a vote
@@ -648,7 +648,7 @@ func (m *Meeting) Turnout() Turnout {
 func (m *Meeting) TurnoutIfVoteOpenedNow() Turnout {
 	h := m.lastHeadCount()
 	h.Group = ""
-	q := m.calculateQuorumOfMembers(m.Info.QuorumRule(), h, currentAttendanceOf,
+	q := m.calculateQuorumOfMembers(m.Info.QuorumRule(), h, rightNow,
 		m.membersWithDeclaredInterest(m.currentItemID()))
 	return Turnout{q.Members, q.Present, q.Unknown}
 }
@@ -656,50 +656,11 @@ func (m *Meeting) TurnoutIfVoteOpenedNow() Turnout {
 // TurnoutAt returns how many members had a vote at the given time, and how many
 // of them were present.
 func (m *Meeting) TurnoutAt(at time.Time) Turnout {
-	return m.turnoutWithHeadCount(m.headCountAt(at), attendanceLookupAt(at))
+	return m.turnoutWithHeadCount(m.headCountAt(at), instant{at: at})
 }
 
 // endOfTime is later than any event. The state at that time is the current one.
 var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
-
-// An attendanceFunc reports whether u is a member, and is present, at some
-// moment.
-type attendanceFunc func(u *Unit) (isMember, isPresent bool)
-
-func currentAttendanceOf(u *Unit) (isMember, isPresent bool) {
-	return u.Resigned == nil, u.Status == Present
-}
-
-// attendanceLookupAt returns a function that reports whether someone was a
-// member, and was present, at the given time.
-func attendanceLookupAt(at time.Time) attendanceFunc {
-	return func(u *Unit) (isMember, isPresent bool) {
-		for _, mv := range u.Stay() {
-			if !mv.At.After(at) {
-				isPresent = mv.Status == Present
-			}
-		}
-		return u.wasMemberAt(at), isPresent
-	}
-}
-
-// countListedVoters returns how many of the listed members with a vote match a
-// filter, and how many of those are present.
-func (m *Meeting) countListedVoters(attendanceOf attendanceFunc, match func(*Unit) bool) (members, present int) {
-	for _, u := range m.Units {
-		isMember, isPresent := attendanceOf(u)
-		if !isMember || !m.HasVote(u) || !match(u) {
-			continue
-		}
-		members++
-		if isPresent {
-			present++
-		}
-	}
-	return members, present
-}
-
-func matchEveryMember(*Unit) bool { return true }
 
 // turnoutWithHeadCount returns how many members have a vote, and how many of
 // them are present. It combines the member list with h, a head count such as
@@ -708,20 +669,22 @@ func matchEveryMember(*Unit) bool { return true }
 // The totals are adjusted for members who joined, resigned or left after the
 // count. Someone who is only listed or marked present afterwards is assumed to
 // have been counted already.
-func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendanceFunc) Turnout {
-	members, present := m.countListedVoters(attendanceOf, matchEveryMember)
+func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, when instant) Turnout {
+	members, present := m.countListedVoters(when, nil)
+	counted := instant{at: h.At, timeline: when.timeline}
 	if h.Members > 0 {
-		listedThen, _ := m.countListedVoters(attendanceLookupAt(h.At), matchEveryMember)
+		listedThen, _ := m.countListedVoters(counted, nil)
 		members += max(0, h.Members-listedThen)
 	}
 	if h.Present > 0 {
-		left := countFunc(m.Units, func(u *Unit) bool {
-			_, wasPresent := attendanceLookupAt(h.At)(u)
-			_, isPresent := attendanceOf(u)
+		left := countFunc(m.membersWhoMayDiffer(counted, when), func(u *Unit) bool {
+			_, wasPresent := counted.attendanceOf(u)
+			_, isPresent := when.attendanceOf(u)
 			return wasPresent && !isPresent && m.HasVote(u)
 		})
 		present = max(present, h.Present-left)
 	}
+
 	t := Turnout{max(members, present), present, h.UnknownTotals()}
 	if m.printsAsTyped && !h.ReplacesRollCall() {
 		return m.turnoutOfPage(t, h.Members > 0)

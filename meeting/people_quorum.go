@@ -431,30 +431,33 @@ func (m *Meeting) Voting() Quorum {
 // quorumExcludingMembers returns the current quorum without the given members,
 // who have declared a conflict of interest.
 func (m *Meeting) quorumExcludingMembers(conflictedMembers []ID) Quorum {
-	return m.quorumAt(endOfTime, m.currentItemID(), conflictedMembers)
+	return m.quorumAt(rightNow, m.currentItemID(), conflictedMembers)
 }
 
 // QuorumAt returns how many members were present at the given time, and how
 // many were needed for a quorum. item is the ID of an agenda item, or "". A
 // member is not counted if, at that time, they had a declared conflict of
 // interest in the item.
-func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
-	return m.quorumAt(at, item, m.membersWithInterestAt(item, at))
+func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum { return m.quorumOnTimeline(nil, at, item) }
+
+// quorumOnTimeline is like [Meeting.QuorumAt]. It uses t, the timeline of m, unless that is nil.
+func (m *Meeting) quorumOnTimeline(t *Timeline, at time.Time, item ID) Quorum {
+	when := instant{at: at, timeline: t}
+	if at.Equal(endOfTime) {
+		when = rightNow
+	}
+	return m.quorumAt(when, item, m.membersWithInterestAt(item, at))
 }
 
-// quorumAt returns the state of the quorum at the given time and agenda item.
-// It leaves out conflictedMembers, who have a conflict of interest. Pass
-// endOfTime for the current state.
-func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum {
-	rule, attendanceOf := m.QuorumRuleAt(at), attendanceLookupAt(at)
-	if at.Equal(endOfTime) {
-		attendanceOf = currentAttendanceOf
-	}
-	q := m.calculateQuorumOfMembers(rule, m.headCountAt(at), attendanceOf, conflictedMembers)
+// quorumAt returns the state of the quorum at the given moment and agenda item.
+// It leaves out conflictedMembers, who have a conflict of interest.
+func (m *Meeting) quorumAt(when instant, item ID, conflictedMembers []ID) Quorum {
+	rule := m.QuorumRuleAt(when.at)
+	q := m.calculateQuorumOfMembers(rule, m.headCountAt(when.at), when, conflictedMembers)
 	if m.IsWeighted() {
-		q = m.applyVoteWeightsToQuorum(q, rule, attendanceOf, conflictedMembers)
+		q = m.applyVoteWeightsToQuorum(q, rule, when, conflictedMembers)
 	}
-	return m.applyQuorumRuleForAbsentMembers(q, at, item)
+	return m.applyQuorumRuleForAbsentMembers(q, when.at, item)
 }
 
 // calculateQuorumOfMembers returns how many members are needed and present for
@@ -462,15 +465,15 @@ func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum
 // the totals in headCount. It leaves out conflictedMembers, who have declared a
 // conflict of interest.
 func (m *Meeting) calculateQuorumOfMembers(
-	rule QuorumRule, headCount TimedHeadCount, attendanceOf attendanceFunc, conflictedMembers []ID,
+	rule QuorumRule, headCount TimedHeadCount, when instant, conflictedMembers []ID,
 ) Quorum {
-	counts := matchEveryMember
+	counts := func(*Unit) bool { return true }
 	var t Turnout
 	if headCount.Group == "" {
-		t = m.turnoutWithHeadCount(headCount, attendanceOf)
+		t = m.turnoutWithHeadCount(headCount, when)
 	} else {
 		counts = func(u *Unit) bool { return m.isInGroup(u, headCount.Group) }
-		members, present := m.countListedVoters(attendanceOf, counts)
+		members, present := m.countListedVoters(when, counts)
 		t = Turnout{
 			Members: max(members, headCount.GroupSize, headCount.GroupPresent),
 			Present: max(present, headCount.GroupPresent),
@@ -481,7 +484,7 @@ func (m *Meeting) calculateQuorumOfMembers(
 
 	barred, barredHere := 0, 0
 	if len(conflictedMembers) > 0 {
-		barred, barredHere = m.countListedVoters(attendanceOf, func(u *Unit) bool {
+		barred, barredHere = m.countListedVoters(when, func(u *Unit) bool {
 			return slices.Contains(conflictedMembers, u.ID) && counts(u)
 		})
 	}
@@ -624,14 +627,14 @@ func (q Quorum) Shares() (members, votes tally.Share) {
 // If the quorum is measured in votes, it also decides whether q is met. Enough
 // votes must be present, and so must the rule's minimum number of members.
 func (m *Meeting) applyVoteWeightsToQuorum(
-	q Quorum, rule QuorumRule, attendanceOf attendanceFunc, conflictedMembers []ID,
+	q Quorum, rule QuorumRule, when instant, conflictedMembers []ID,
 ) Quorum {
 	q.Votes.decimals, q.Votes.rule = m.Weighting.Decimals, rule
 	if q.Group == "" {
 		q.Votes.All = m.votesOfUnlistedMembers()
 	}
 	for _, u := range m.Units {
-		isMember, isPresent := attendanceOf(u)
+		isMember, isPresent := when.attendanceOf(u)
 		inGroup := q.Group == "" || m.isInGroup(u, q.Group)
 		if !isMember || !inGroup || slices.Contains(conflictedMembers, u.ID) {
 			continue

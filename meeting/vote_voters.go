@@ -269,7 +269,7 @@ func (r *Round) updateUnlistedMemberCounts(m *Meeting) {
 		return
 	}
 	t := m.Turnout()
-	listed, marked := m.countListedVoters(currentAttendanceOf, matchEveryMember)
+	listed, marked := m.countListedVoters(rightNow, nil)
 	r.unlisted, r.unnamedVoters, r.Unknown = t.Members-listed, t.Present-marked, t.Unknown
 	if r.Method == RollCallVote && r.unnamedVoters > 0 {
 		r.unnamedVoters, r.Unknown.Present = 0, true
@@ -286,7 +286,7 @@ func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 	}
 	trial := Round{Method: rule.Method}
 	trial.updateUnlistedMemberCounts(m)
-	_, marked := m.countListedVoters(currentAttendanceOf, matchEveryMember)
+	_, marked := m.countListedVoters(rightNow, nil)
 	lacksTotal := trial.Unknown.HasUnknownTotal(rule.Base)
 	// If the head count has the total, a roll call lacks only the names of those counted.
 	isOnlyCounted := lacksTotal && !m.Turnout().Unknown.HasUnknownTotal(rule.Base)

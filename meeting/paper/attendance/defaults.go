@@ -25,7 +25,7 @@ func (w *Writer) MayStateQuorumFigure() bool {
 // QuorumAt is like [meeting.Meeting.QuorumAt], but the result is undecided if it
 // depends on a rule or a total that is only proposed, or if there is neither a list of members nor a count.
 func (w *Writer) QuorumAt(at time.Time, item meeting.ID) meeting.Quorum {
-	q := w.M.QuorumAt(at, item)
+	q := w.Timeline.QuorumAt(at, item)
 	lacksTotal := q.Group == "" && w.IsOnlyProposed(meeting.DefaultMembership)
 	q.Unknown.Members = q.Unknown.Members || lacksTotal
 	// Members whom the list lacks would only make a shortfall greater.

@@ -221,7 +221,7 @@ func (w *writer) attendanceChangesSince(start time.Time) []attendanceStep {
 		last.present, last.end = last.present+mv.delta, mv.at
 
 		if i+1 == len(moves) || !w.SameMinute(moves[i+1].at, mv.at) {
-			q := w.M.QuorumAt(mv.at, "")
+			q := w.Timeline.QuorumAt(mv.at, "")
 			last.quorumMet = q.MetBy(last.present + int(q.Represented))
 		}
 	}

@@ -17,6 +17,8 @@ type Writer struct {
 	Public  func() *meeting.Meeting
 	Secrets func() meeting.Secrets
 
+	Timeline *meeting.Timeline // of M
+
 	// OwnPhrases replaces standard phrases in this document, in the meeting's
 	// language. The organisation's custom wording still takes precedence.
 	OwnPhrases phrase.Set
@@ -38,7 +40,7 @@ func NewWriter(m *meeting.Meeting) *Writer {
 // read makes m the meeting of w.
 func (w *Writer) read(m *meeting.Meeting) {
 	w.M, w.Public, w.Secrets = m, sync.OnceValue(m.Public), sync.OnceValue(m.Secrets)
-	w.officeHolders = map[string]string{}
+	w.Timeline, w.officeHolders = m.Timeline(), map[string]string{}
 }
 
 // Fork returns a Writer with the same wording as w and an empty body. It reads

@@ -59,7 +59,7 @@ func (w *writer) actionTextForTable(d *meeting.Action) string {
 // actionOwnerAndAssistant names who is responsible for the action d, and who
 // assists, for a table cell.
 func (w *writer) actionOwnerAndAssistant(d *meeting.Action) string {
-	who, with := prose.AsName(name.Normalize(d.Owner)), prose.AsName(name.Normalize(d.With))
+	who, with := w.AsListedName(name.Normalize(d.Owner)), w.AsListedName(name.Normalize(d.With))
 	if with != "" {
 		who = strings.Trim(w.Localise(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, who, with), "; ,")
 	}
@@ -70,7 +70,7 @@ func (w *writer) actionOwnerAndAssistant(d *meeting.Action) string {
 // meeting, that meeting.
 func (w *writer) describeWhoAssignedAction(d *meeting.Action) string {
 	var parts []string
-	if by := prose.AsName(name.Normalize(w.M.AssignerOf(d))); by != "" {
+	if by := w.AsListedName(name.Normalize(w.M.AssignerOf(d))); by != "" {
 		parts = append(parts, by)
 	}
 	switch {

@@ -98,6 +98,14 @@ func AsName(s string) string {
 	return clause
 }
 
+// AsListedName is like [AsName], but keeps the full stop of a person who is listed with one, as "Gus Pike Jr." is.
+func (w *Writer) AsListedName(s string) string {
+	if _, isListed := w.M.FindParticipantByName(s); isListed {
+		return s
+	}
+	return AsName(s)
+}
+
 // endsWithInitial reports whether s ends with a capital letter that stands alone.
 func endsWithInitial(s string) bool {
 	last, size := utf8.DecodeLastRuneInString(s)

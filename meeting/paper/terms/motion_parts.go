@@ -39,14 +39,8 @@ func (w *Writer) Movers(r *meeting.Round) (mover, seconder string) {
 	return w.moverName(r.Mover), w.moverName(r.Seconder)
 }
 
-// moverName returns the typed name of a mover or seconder for a sentence. It drops a final full stop, unless the
-// person is listed with one, as "Gus Pike Jr." is.
-func (w *Writer) moverName(typed string) string {
-	if _, isListed := w.M.FindParticipantByName(typed); !isListed {
-		typed = prose.AsName(typed)
-	}
-	return w.ShortNameForSentence(typed)
-}
+// moverName returns the typed name of a mover or seconder for a sentence.
+func (w *Writer) moverName(typed string) string { return w.ShortNameForSentence(w.AsListedName(typed)) }
 
 // MoverSentence names the mover and seconder of the motion r. It returns "" if
 // neither is known. It also returns "" if r is a clause of a divided motion,

@@ -1,10 +1,12 @@
 package voting_test
 
 import (
+	"slices"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper/minutes"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -34,5 +36,19 @@ func TestMover_KeepsOnlyListedFullStop(t *testing.T) {
 		s := h.Record(agreed("a", "Gus Pike Jr.", "Cy Marsh"), agreed("b", "Zoe Quill.", "Gus Pike Jr.")).Open()
 		s.WantMinutes(want...)
 		storytest.WantNotInMinutes(s, "Jr..", "Jr,")
+	}
+}
+
+func TestActionList_KeepsOnlyListedFullStop(t *testing.T) {
+	t.Parallel()
+	addMember := func(s *meeting.Setup) { s.Units = []meeting.NewUnit{{ID: story.MemberID(1), Name: "Gus Pike Jr."}} }
+	h := storytest.PasteAgendaFor(t, lang.English, "board", addMember, "1. Aa", "2. Bb").Begin(1)
+	s := h.Record(meeting.ActionGiven{ID: "a", Text: "Mend the gate", Owner: "Gus Pike Jr."},
+		meeting.ActionGiven{ID: "b", Text: "Paint the gate", Owner: "Zoe Quill."}).Open()
+
+	var cells []string
+	meeting.VisitTexts(minutes.FollowUps(s.M()), func(text string) { cells = append(cells, text) })
+	if !slices.Contains(cells, "Gus Pike Jr.") || !slices.Contains(cells, "Zoe Quill") {
+		t.Errorf("the action list has %q", cells)
 	}
 }

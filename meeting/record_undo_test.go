@@ -587,3 +587,14 @@ func TestUndo_TakesBackItemThatPageResumedForVote(t *testing.T) {
 	r.undo()
 	wantSameState(t, r.m, before)
 }
+
+func TestUndoneAlone_RefusesNeededEventInConfidentialItem(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(ConfidentialitySet{Item: "i2", Confidential: true}, SpeechBegun{"s1"})
+	begun := r.m.Head().Seq
+	r.do(SpeechPaused{"s1"}, writeText("t1", ItemSection("i2"), "mật"))
+
+	if err := r.m.Check(UndoneAlone{begun}, r.now); !errors.Is(err, ErrFollowed) {
+		t.Errorf("the error is %v, want %v", err, ErrFollowed)
+	}
+}

@@ -20,7 +20,7 @@ type CardNumber int
 // Card is a voting card (thẻ biểu quyết). It stands for all the votes that one
 // person casts, both for themselves and as a proxy for others. An absent member
 // who votes without a proxy holder, for example by post, gets a separate card.
-// Cards are used even if every member has just one vote.
+// A poll or a proxy needs cards even if every member has just one vote.
 type Card struct {
 	Number   CardNumber
 	Holder   Party     // zero if nobody is named; see [Meeting.CardHolderName]

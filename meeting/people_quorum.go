@@ -449,7 +449,7 @@ func (m *Meeting) quorumOnTimeline(t *Timeline, at time.Time, item ID) Quorum {
 	return m.quorumAt(when, item, m.membersWithInterestAt(item, at))
 }
 
-// quorumAt returns the state of the quorum at the given moment and agenda item.
+// quorumAt returns the state of the quorum at the given instant and agenda item.
 // It leaves out conflictedMembers, who have a conflict of interest.
 func (m *Meeting) quorumAt(when instant, item ID, conflictedMembers []ID) Quorum {
 	rule := m.QuorumRuleAt(when.at)

@@ -16,7 +16,7 @@ type instant struct {
 // rightNow is the instant of the current attendance.
 var rightNow = instant{at: endOfTime, isNow: true}
 
-// attendanceOf reports whether u is a member, and is present, at the moment.
+// attendanceOf reports whether u is a member, and is present, at the instant.
 func (when instant) attendanceOf(u *Unit) (isMember, isPresent bool) {
 	if when.isNow {
 		return u.Resigned == nil, u.Status == Present
@@ -30,7 +30,7 @@ func (when instant) attendanceOf(u *Unit) (isMember, isPresent bool) {
 	return u.wasMemberAt(when.at), isPresent
 }
 
-// countOf returns what u adds to the numbers of members and of members present at the moment.
+// countOf returns what u adds to the numbers of members and of members present at the instant.
 func (when instant) countOf(u *Unit) (members, present int) {
 	switch isMember, isPresent := when.attendanceOf(u); {
 	case !isMember:
@@ -58,7 +58,7 @@ func (m *Meeting) countListedVoters(when instant, match func(*Unit) bool) (membe
 }
 
 // membersWhoMayDiffer returns members, once each. They include every voter whose attendance differs between
-// the moments a and b.
+// the instants a and b.
 func (m *Meeting) membersWhoMayDiffer(a, b instant) (members []*Unit) {
 	if b.timeline == nil {
 		return m.Units

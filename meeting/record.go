@@ -121,11 +121,8 @@ type history struct {
 	undone []Step // the steps that can be redone; the next is at the end
 	trail  []Step // every step applied, including undone ones
 
-	lacksLastEvent bool // a replay has skipped the last event, whose undo comes next; see replayStep
-
-	// hasReopenedCount is true once the record has a [CountReopened]. That event notes the order of the decisions,
-	// which depends on when the typed ones were arranged, so a replay then takes no shortcuts.
-	hasReopenedCount bool
+	lacksLastEvent   bool // a replay has skipped the last event, whose undo comes next; see replayStep
+	takesNoShortcuts bool // see endsShortcuts
 
 	checkpoints         []*history // oldest first; never modified in place
 	workSinceCheckpoint int        // see checkpointInterval
@@ -249,9 +246,7 @@ func (m *Meeting) addToHistory(s Step) {
 		m.history.done = append(m.history.done, s)
 		m.history.undone = nil
 	}
-	if _, reopens := s.Body.(CountReopened); reopens {
-		m.history.hasReopenedCount = true
-	}
+	m.history.takesNoShortcuts = m.history.takesNoShortcuts || endsShortcuts(s.Body)
 	m.history.last = s.Event
 	m.history.trail = append(m.history.trail, s)
 	if len(m.history.trail) == 1 {

@@ -22,6 +22,9 @@ func (m *Meeting) replayStep(s Step, next Event) {
 		return
 	}
 
+	if endsShortcuts(s.Body) {
+		m.arrangeTypedLines()
+	}
 	m.applyAndFollowResults(s)
 	m.addToHistory(s)
 	if m.needsArrangedLines(next) {
@@ -39,10 +42,34 @@ func (m *Meeting) needsArrangedLines(next Event) bool {
 		return true
 	case "undone", "redone", "revised": // their checks ask which typed lines are confidential
 		return true
-	case "count-reopened":
+	}
+	return m.history.takesNoShortcuts
+}
+
+// endsShortcuts reports whether, from b onwards, the state may depend on when the typed lines were arranged
+// or the meeting was rebuilt. A replay must then do both exactly when the live meeting did.
+func endsShortcuts(b Body) bool {
+	switch b := b.(type) {
+	case CountReopened: // it notes the order of the decisions
+		return true
+	case Revised:
+		reopens := func(e SplicedEvent) bool { return e.Kind == CountReopened{}.Kind() }
+		return slices.ContainsFunc(b.Splices, func(s Splice) bool { return slices.ContainsFunc(s.Insert, reopens) })
+	case MinutesEdited:
+		return slices.ContainsFunc(b.Orders, SectionOrder.mayTieDecisions)
+	case wentBack:
 		return true
 	}
-	return m.history.hasReopenedCount
+	return false
+}
+
+// mayTieDecisions reports whether o may give a typed decision the same [pagePlace] as one under other business.
+// Such decisions keep the order that they had before.
+func (o SectionOrder) mayTieDecisions() bool {
+	if o.Section.AgendaItemID() != "" || o.Section == HeadSection || o.Section == OtherSection {
+		return false
+	}
+	return slices.ContainsFunc(o.Keys, func(key EntryKey) bool { return key == DecisionKey(key.DecisionID()) })
 }
 
 // replaySteps adds steps to m with replayStep. It calls visit, unless it is nil, before each step.
@@ -63,7 +90,10 @@ func (m *Meeting) replaySteps(steps []Step, visit func(before *Meeting, s Step))
 // isSkippable reports whether s, which follows the entries in earlier, would leave no trace if it were
 // undone at once. The check of that undo must not depend on the effect of s either.
 func (m *Meeting) isSkippable(earlier []Step, s Step) bool {
-	if len(earlier) == 0 || m.history.hasReopenedCount || m.areOneUserAction(earlier[len(earlier)-1], s) {
+	if m.history.takesNoShortcuts || endsShortcuts(s.Body) {
+		return false
+	}
+	if len(earlier) == 0 || m.areOneUserAction(earlier[len(earlier)-1], s) {
 		return false
 	}
 

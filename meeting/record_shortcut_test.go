@@ -20,7 +20,13 @@ func TestFold_ShortcutsNeverChangeState(t *testing.T) {
 
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGeneratorAt(t, created)
+		sections := []SectionID{ItemSection("i1"), ItemSection("i3"), HeadSection, OtherSection, ConclusionsSection}
+		sections = sections[:len(sections)-d.upTo(1)] // the last ends the shortcuts
 		for range 80 {
+			if d.upTo(4) == 0 {
+				d.placeTypedLine(sections[d.upTo(len(sections)-1)])
+			}
+
 			kinds := [][]string{randomKinds(), randomKinds(), typing}[d.upTo(2)]
 			if _, err := d.tryRandomEvent(kinds); err != nil || d.coinFlip() {
 				continue
@@ -36,6 +42,15 @@ func TestFold_ShortcutsNeverChangeState(t *testing.T) {
 			t.Fatalf("the record has the doubts %v", doubts)
 		}
 	})
+}
+
+// placeTypedLine puts a new or existing decision at the start of a section, unless the rules refuse that.
+func (d generator) placeTypedLine(section SectionID) {
+	b := typeLine(DecisionKey([]ID{d.r.newID(), d.decision()}[d.upTo(1)]), Fact{Text: "Mua máy"})
+	b.Orders[0].Section = section
+	if d.r.m.Check(b, d.r.now) == nil {
+		d.r.do(b)
+	}
 }
 
 // undoIfAllowed undoes the user action that begins with s, unless the rules refuse that.
@@ -75,6 +90,53 @@ func TestFold_TakesNoShortcutAfterReopenedCount(t *testing.T) {
 
 	r.undo()
 	r.checkConsistent()
+}
+
+func TestFold_TakesNoShortcutAfterInsertedReopening(t *testing.T) {
+	t.Parallel()
+	r := newHarnessAt(t, "decided")
+	last, reopened := r.m.Head(), CountReopened{Round: "r1", Reason: "đếm nhầm"}
+	raw, _ := EncodeBody(reopened)
+	splice := Splice{Seq: last.Seq, Nth: 1, Insert: []SplicedEvent{{last.Occurred, last.Seat, reopened.Kind(), raw}}}
+	r.do(Revised{Head: last.Seq, Reason: "sai", Splices: []Splice{splice}})
+
+	typed := typeLine(DecisionKey("typed"), Fact{Text: "Mua máy"})
+	typed.Orders[0].Section = HeadSection
+	r.do(typed)
+	r.declare("r1")
+	r.checkConsistent()
+}
+
+func TestFold_KeepsOrderOfTiedDecisions(t *testing.T) {
+	t.Parallel()
+	r := newHarnessAt(t, "item")
+	place := func(b MinutesEdited, section SectionID, keys ...EntryKey) {
+		b.Orders = []SectionOrder{{section, keys}}
+		r.do(b)
+	}
+
+	// The second decision comes first, until both are the second passages of their sections.
+	a, b := DecisionKey("a"), DecisionKey("b")
+	place(typeLine(a, Fact{Text: "Mua máy"}), ConclusionsSection, TypedTextKey("x"), a)
+	place(typeLine(b, Fact{Text: "Thuê máy"}), OtherSection, b)
+	place(MinutesEdited{}, OtherSection, TypedTextKey("y"), b)
+	r.checkConsistent()
+}
+
+func TestAsOf_AppliesPastThatIsUndoneAtOnce(t *testing.T) {
+	t.Parallel()
+	r := newHarnessAt(t, "item")
+	r.do(DecisionMade{"a", "Mua máy"}, DecisionMade{"b", "Thuê máy"}, DecisionMade{"c", "Sửa máy"})
+	revision := r.m.NewRevision()
+	revision.Entries = revision.Entries[:len(revision.Entries)-1]
+	past, err := r.m.Past(revision, r.m.Head().Seq, r.now)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	r.m = past
+	r.undo()
+	wantSameState(t, past.AsOf(past.Head().Seq), past)
 }
 
 func TestFold_RejectsInvalidSlip(t *testing.T) {

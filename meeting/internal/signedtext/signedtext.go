@@ -70,7 +70,7 @@ func recordable(piece string) string {
 		isBetweenWords := r == ' ' && at > 0 && at < len(piece)-1 && piece[at-1] != ' '
 		return unicode.IsSpace(r) && !isBetweenWords
 	})
-	if name.Recordable(escaped) {
+	if escaped == name.NormalizeText(escaped) {
 		return escaped
 	}
 	return escape(escaped, func(_ int, r rune) bool { return r > '~' })

@@ -110,6 +110,7 @@ func (w *Writer) officeHolderName(office string) string {
 	return holder
 }
 
+// findOfficeHolder is like officeHolderName, without the cache.
 func (w *Writer) findOfficeHolder(office string) string {
 	holds := func(p meeting.Person) bool {
 		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool {

@@ -82,7 +82,8 @@ func (x planner) takenNames(offers []offer) map[change]bool {
 	taken := map[change]bool{}
 	for _, u := range x.c.Meeting.Units {
 		renamed := u.NewUnit
-		if renamed.Name = newNames[u.Name]; renamed.Name != "" && x.c.Meeting.CheckMemberName(renamed) != nil {
+		renamed.Name = newNames[u.Name]
+		if renamed.Name != "" && x.c.Meeting.CheckMemberName(renamed) != nil {
 			taken[change{text.ReplaceNames, u.Name}] = true
 		}
 	}

@@ -68,7 +68,7 @@ func describeAllEvents(c *ui.Context) []describedEvent {
 }
 
 // openWithEvents returns a request that describes all events, and then opens the dialog that build returns.
-// It describes them in the background, because that replays the meeting once more for each undo.
+// It describes them in the background, because that replays the whole record.
 func openWithEvents(build func(*ui.Context, []describedEvent) dialog.Dialog) ui.Calculate {
 	return func(c *ui.Context) request.Request {
 		events := describeAllEvents(c)

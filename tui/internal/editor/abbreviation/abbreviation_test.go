@@ -106,6 +106,7 @@ func TestUnexplained_HasWordsInCapitalsOrWithoutVowel(t *testing.T) {
 		"Đoàn CT đọc báo cáo (BC) và BC khác.":              "",
 		"Lớp A, khóa XIV, quý II/2027, ý ở mục b.":          "",
 		"Số 2468/QĐ-BTP chi 63tr, gửi vp@btp.vn, “Mùa HN”.": "",
+		"Đọc các TTr số 5.":                                 "TTr",
 		"KẾT LUẬN CỦA HN":                                   "",
 	} {
 		var words []string

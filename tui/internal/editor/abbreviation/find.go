@@ -57,7 +57,7 @@ func (l *List) Unexplained(line string, names []who.Abbreviation) []Place {
 	for _, at := range wordStarts(line) {
 		word, _, _ := strings.Cut(line[at:], " ")
 		word = strings.TrimRight(word, closing)
-		p := Place{who.Abbreviation{Start: at, End: at + len(word)}, Entry{Short: withoutFirstCapital(word)}}
+		p := Place{who.Abbreviation{Start: at, End: at + len(word)}, Entry{Short: shortFormOf(word)}}
 		if looksAbbreviated(word) && !p.IsQuotedIn(line) {
 			places = append(places, p)
 		}
@@ -150,6 +150,14 @@ func wordStarts(line string) (starts []int) {
 func withoutMarker(line string) string {
 	line = strings.TrimLeft(line, " ")
 	return line[markup.Scan(line).End:]
+}
+
+// shortFormOf returns the form under which word is explained: "đv" for "Đv", but "TTr" as it is.
+func shortFormOf(word string) string {
+	if strings.LastIndexFunc(word, unicode.IsUpper) > 0 {
+		return word
+	}
+	return withoutFirstCapital(word)
 }
 
 // withoutFirstCapital returns "đv" for "Đv". It returns words wholly in capitals unchanged.

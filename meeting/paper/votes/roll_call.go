@@ -3,6 +3,7 @@ package votes
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -175,7 +176,7 @@ func (w *Writer) writeAnswersByName(r *meeting.Round) {
 		sideLabel(r, tally.Agree), sideLabel(r, tally.Disagree), sideLabel(r, tally.None), noAnswer,
 	} {
 		if names := namesByAnswer[answer]; len(names) > 0 {
-			text += " " + w.localise(answer) + ": " + join(names) + "."
+			text += " " + w.localise(answer) + ": " + strings.TrimSuffix(join(names), ".") + "." // "Jr." has its own
 		}
 	}
 	w.WriteParagraph(text)

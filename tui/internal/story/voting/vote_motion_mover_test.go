@@ -52,3 +52,22 @@ func TestActionList_KeepsOnlyListedFullStop(t *testing.T) {
 		t.Errorf("the action list has %q", cells)
 	}
 }
+
+func TestRollCall_EndsListedFullStopOnce(t *testing.T) {
+	t.Parallel()
+	member := meeting.NewUnit{ID: story.MemberID(1), Name: "Gus Pike Jr."}
+	addMember := func(s *meeting.Setup) { s.Units = []meeting.NewUnit{member} }
+	rule := meeting.MotionRule()
+	rule.Method = meeting.RollCallVote
+	h := storytest.PasteAgendaFor(t, lang.English, "board", addMember, "1. Aa", "2. Bb").Begin(1)
+	h.Record(meeting.RoundOpened{ID: "r1", Question: "to mend the gate", Rule: &rule},
+		meeting.VoteCast{Round: "r1", Unit: member.ID, Marks: story.Marks("a")})
+	declared, err := h.M.Declare(h.M.Round("r1"), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	s := h.Record(declared).Open()
+	s.WantMinutes("For: Gus Pike Jr.")
+	storytest.WantNotInMinutes(s, "Jr..")
+}

@@ -22,10 +22,16 @@ type typesetter struct {
 	widget.Frame
 	isVietnamese bool
 	italic       theme.Style
+
+	// The tables of a record of ballot papers have thousands of cells, most of which are alike.
+	drawnCells map[tableCell][]string
 }
 
 func newTypesetter(f widget.Frame, l lang.Lang) typesetter {
-	return typesetter{Frame: f, isVietnamese: l == lang.Vietnamese, italic: f.Theme.Text.Italic(true)}
+	return typesetter{
+		Frame: f, isVietnamese: l == lang.Vietnamese, italic: f.Theme.Text.Italic(true),
+		drawnCells: map[tableCell][]string{},
+	}
 }
 
 // blocks returns the lines of all the given blocks, with the space between them.
@@ -54,7 +60,7 @@ func (t typesetter) block(b document.Block) []string {
 	case document.Item:
 		return t.withBar(b.Role, func(t typesetter) []string { return t.item(b) })
 	case document.Table:
-		return renderTable(t.Frame, b)
+		return t.table(b)
 	case document.Sheet:
 		return t.printedPage(b)
 	case document.Plate:

@@ -3,6 +3,7 @@ package paper
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"thuky/meeting"
 	"thuky/meeting/entrykey"
@@ -61,11 +62,23 @@ func rowNamed(name string) row {
 
 // kind returns the part of r that callers see.
 func (r row) kind() Kind {
-	k := Kind{Name: r.name, Build: r.documents, Lack: r.lack, Asked: r.asked}
-	if !r.confidential {
-		k.Build = func(m *meeting.Meeting) []Document { return r.documents(m.Public()) }
+	build := func(m *meeting.Meeting) []Document { return builderOf(m)(r) }
+	return Kind{Name: r.name, Build: build, Lack: r.lack, Asked: r.asked}
+}
+
+// A builder returns one meeting's documents of the given type.
+type builder func(row) []Document
+
+// builderOf returns the builder for m. It builds all but the confidential documents from the public view,
+// which it makes only once.
+func builderOf(m *meeting.Meeting) builder {
+	public := sync.OnceValue(m.Public)
+	return func(r row) []Document {
+		if r.confidential {
+			return r.documents(m)
+		}
+		return r.documents(public())
 	}
-	return k
 }
 
 // documents returns the documents of m. Those that print signed minutes have the signed text.

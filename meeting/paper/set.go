@@ -33,10 +33,10 @@ func (s Set) Has(kind string) bool {
 // order of the set. It leaves out those that m does not need, or has no content
 // for.
 func (s Set) Documents(m *meeting.Meeting) (kinds []string) {
-	ranks := map[string]int{}
+	ranks, build := map[string]int{}, builderOf(m)
 	for _, r := range table() {
 		for _, in := range r.sets {
-			if in.set == s && in.includes(r.kind(), m) {
+			if in.set == s && in.includes(r, m, build) {
 				kinds, ranks[r.name] = append(kinds, r.name), in.rank
 			}
 		}
@@ -45,12 +45,12 @@ func (s Set) Documents(m *meeting.Meeting) (kinds []string) {
 	return kinds
 }
 
-// includes reports whether the set has documents of type k for m.
-func (in membership) includes(k Kind, m *meeting.Meeting) bool {
+// includes reports whether the set has documents of type r for m, whose builder is build.
+func (in membership) includes(r row, m *meeting.Meeting, build builder) bool {
 	if in.when != nil {
 		return in.when(m)
 	}
-	return !k.isExtraFor(m) && len(k.Build(m)) > 0
+	return !r.kind().isExtraFor(m) && len(build(r)) > 0
 }
 
 // plansPledge reports whether the pledge has a text and is to be signed at the meeting.

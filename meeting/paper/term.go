@@ -21,9 +21,10 @@ func IsTerm(m *meeting.Meeting, t meeting.Term) bool {
 
 	// Few words are the program's. One build with a marker in their place rules out a type of document.
 	const marker = "ꙮꙮ"
-	marked, with := WithTerm(m, meeting.Term{Old: t.Old, New: marker}), WithTerm(m, t)
-	changesDocument := slices.ContainsFunc(Kinds(), func(k Kind) bool {
-		return hasText(k.Build(marked), marker) && !reflect.DeepEqual(k.Build(m), k.Build(with))
+	marked := builderOf(WithTerm(m, meeting.Term{Old: t.Old, New: marker}))
+	without, with := builderOf(m), builderOf(WithTerm(m, t))
+	changesDocument := slices.ContainsFunc(table(), func(r row) bool {
+		return hasText(marked(r), marker) && !reflect.DeepEqual(without(r), with(r))
 	})
 	return changesDocument && (NamesParty(m, t.Old) || !statesFact(m, t.Old))
 }

@@ -57,8 +57,11 @@ func (l *List) Unexplained(line string, names []who.Abbreviation) []Place {
 	for _, at := range wordStarts(line) {
 		word, _, _ := strings.Cut(line[at:], " ")
 		word = strings.TrimRight(word, closing)
+		if !looksAbbreviated(word) {
+			continue
+		}
 		p := Place{who.Abbreviation{Start: at, End: at + len(word)}, Entry{Short: shortFormOf(word)}}
-		if looksAbbreviated(word) && !p.IsQuotedIn(line) {
+		if !p.IsQuotedIn(line) {
 			places = append(places, p)
 		}
 	}
@@ -179,6 +182,11 @@ var romanNumerals = markup.RomanNumerals(39) // "CV" and "DC" are more often abb
 // looksAbbreviated reports whether word is in capitals or has no vowel, as "KV4" and "đ/c" do. A single letter,
 // a Roman numeral such as "II/2027", a figure such as "63tr" and an address do not count.
 func looksAbbreviated(word string) bool {
+	const vowels = "aeiouy"
+	if strings.ContainsAny(word, vowels) { // most words; the checks below are slow
+		return false
+	}
+
 	first, size := utf8.DecodeRuneInString(word)
 	isOtherSign := func(r rune) bool {
 		return !unicode.In(r, unicode.Latin, unicode.Digit) && !strings.ContainsRune("/&.-", r)
@@ -191,5 +199,5 @@ func looksAbbreviated(word string) bool {
 	if slices.Contains(romanNumerals, strings.ToLower(letters)) {
 		return false
 	}
-	return word == strings.ToUpper(word) || !strings.ContainsAny(name.Search(word), "aeiouy")
+	return word == strings.ToUpper(word) || !strings.ContainsAny(name.Search(word), vowels)
 }

@@ -44,9 +44,9 @@ func EditedPassageWarnings(c *ui.Context) (warnings []Warning) {
 }
 
 // countWarnedPassages returns how many passages of the minutes carry a warning
-// that they may disagree with the meeting record.
+// that they may disagree with the meeting record. Signed minutes have none.
 func countWarnedPassages(c *ui.Context) int {
-	if len(c.Meeting.EditedEntryKeys()) == 0 { // avoid building the minutes
+	if len(c.Meeting.EditedEntryKeys()) == 0 || !c.Meeting.Signing.IsZero() { // avoid building the minutes
 		return 0
 	}
 	return len(minutes.EntriesWithWarnings(c.Entries()))

@@ -293,7 +293,8 @@ func (s Secrets) IsEntryConfidential(key EntryKey) bool {
 	if placed := s.m.SectionOf(key).AgendaItemID(); s.HasItem(placed) || (placed != "" && key.IsTypedText()) {
 		return s.HasItem(placed) || s.debates[key]
 	}
-	return slices.ContainsFunc(strings.Split(ids, "/"), func(id string) bool { return s.ids[ID(id)] || s.HasItem(ID(id)) })
+	isSecret := func(id string) bool { return s.ids[ID(id)] || s.HasItem(ID(id)) }
+	return slices.ContainsFunc(strings.Split(ids, "/"), isSecret)
 }
 
 // hidesAnyTextOfEntry reports whether the public minutes hide any text of the

@@ -255,7 +255,8 @@ func (w *writer) editsBetween(from, to time.Time) []*meeting.Step {
 				w.editsByTime = append(w.editsByTime, &trail[i])
 			}
 		}
-		slices.SortFunc(w.editsByTime, func(a, b *meeting.Step) int { return a.Event.Occurred.Compare(b.Event.Occurred) })
+		byTime := func(a, b *meeting.Step) int { return a.Event.Occurred.Compare(b.Event.Occurred) }
+		slices.SortFunc(w.editsByTime, byTime)
 	}
 
 	firstAfter := func(t time.Time) int {

@@ -105,8 +105,10 @@ func (w *writer) needsOtherStyle(sections []Section) bool {
 			return false
 		case e == nil || e.Generated == nil:
 			return true
+		case w.omitsWarnings:
+			return false
 		}
-		return !w.omitsWarnings && !slices.Equal(withoutHeaderRules(wording.Was), withoutHeaderRules(e.generatedLines()))
+		return !slices.Equal(withoutHeaderRules(wording.Was), withoutHeaderRules(e.generatedLines()))
 	})
 }
 

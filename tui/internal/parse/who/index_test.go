@@ -24,7 +24,9 @@ func sampleDirectory() *Directory {
 
 	m := &meeting.Meeting{Units: []*meeting.Unit{office, department}}
 	l := Members(m)
-	l.Others = []string{"Phạm Thu Hà", "Lê Văn Dũng", "Ann Hall", "Thu Hà", "Lê Thu Hà Dũng", "Văn phòng Ủy ban nhân dân"}
+	l.Others = []string{
+		"Phạm Thu Hà", "Lê Văn Dũng", "Ann Hall", "Thu Hà", "Lê Thu Hà Dũng", "Văn phòng Ủy ban nhân dân",
+	}
 	l.Outsiders = []string{"Phạm Thu Hà Ann", "Hall"}
 	return New(l)
 }

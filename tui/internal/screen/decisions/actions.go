@@ -202,7 +202,8 @@ func editActionForm(c *ui.Context, x *meeting.Action) dialog.Dialog {
 	q := newActionQuestions(c, x.NewAction, x.With)
 	if typed := c.Meeting.Wording(meeting.ActionKey(x.ID)).Fact; typed.Text != "" {
 		revised := ui.FromAnswers(func(a actionAnswers) meeting.Fact {
-			return editor.NewActionReader(c.Meeting).Revise(meeting.Fact{Text: a.wording, Owner: x.Owner, Due: x.Due}, typed.Text)
+			reworded := meeting.Fact{Text: a.wording, Owner: x.Owner, Due: x.Due}
+			return editor.NewActionReader(c.Meeting).Revise(reworded, typed.Text)
 		}, q.wording)
 		q.owner.DeriveValue = func(v []string) string { return revised(v).Owner }
 		q.due.DeriveValue = func(v []string) string { return text.FormatISODate(c.Locale, revised(v).Due) }

@@ -290,7 +290,8 @@ func (g *generator) rewordResults() {
 func (g *generator) minutesOf(item meeting.ID, words int) (edits []meeting.Body) {
 	order := meeting.SectionOrder{Section: meeting.ItemSection(item)}
 	add := func(key func(meeting.ID) meeting.EntryKey, fact meeting.Fact, lines ...string) {
-		entry := meeting.EntryEdit{Key: key(meeting.ID(fmt.Sprint(item, "t", len(order.Keys)))), Lines: lines, Fact: fact}
+		id := meeting.ID(fmt.Sprint(item, "t", len(order.Keys)))
+		entry := meeting.EntryEdit{Key: key(id), Lines: lines, Fact: fact}
 		order.Keys = append(slices.Clip(order.Keys), entry.Key)
 		edits = append(edits, meeting.MinutesEdited{
 			Entries: []meeting.EntryEdit{entry}, Orders: []meeting.SectionOrder{order},

@@ -272,7 +272,8 @@ func (w *timedWalker) restart() {
 		w.route.option(&options)
 	}
 
-	w.watch = stopwatch{step: timedStep{"(open)", "first frames"}, longest: w.watch.longest, size: w.prepared.source.size}
+	opening := timedStep{"(open)", "first frames"}
+	w.watch = stopwatch{step: opening, longest: w.watch.longest, size: w.prepared.source.size}
 	var err error
 	w.watch.measureInBackground("(open)", func() { w.watch.App, err = tui.New(w.Backend, options) })
 	if err != nil {

@@ -141,3 +141,20 @@ func TestUndo_NamesEnteredTimeBriefly(t *testing.T) {
 		}
 	}
 }
+
+func TestUndo_CachedNameFollowsLanguage(t *testing.T) {
+	m := loadRecord(t, "../../../../meeting/testdata/every-machine.jsonl")
+	desk := &machine{t: t, m: m, name: "desk"}
+	desk.record(meeting.ItemNoted{Item: "i1", Note: "Hai đơn vị đến muộn"})
+
+	for _, tc := range []struct {
+		lang lang.Lang
+		want string
+	}{{lang.English, "undo “"}, {lang.Vietnamese, "hoàn tác "}, {lang.English, "undo “"}} {
+		c := desk.context()
+		c.Lang = tc.lang
+		if got := c.T(desk.undoAction(c).Label()); !strings.HasPrefix(got, tc.want) {
+			t.Errorf("action name = %q, want the prefix %q", got, tc.want)
+		}
+	}
+}

@@ -1,6 +1,8 @@
 package procedure_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -119,4 +121,42 @@ func TestPastedMembers_AttendanceListAddsNobodyUnseen(t *testing.T) {
 		s.WantNoEvents(func() { s.Press("f4") })
 		s.Want(want)
 	}
+}
+
+// pasteLongList opens the members' form of a new meeting, and pastes 150 names followed by the given lines.
+func pasteLongList(t *testing.T, last ...string) *story.Story {
+	t.Helper()
+	var lines []string
+	for i := range 150 {
+		lines = append(lines, fmt.Sprintf("Chi cục Mẫu %d", i+1))
+	}
+
+	s := story.Open(t, nil)
+	storytest.CreateMeeting(s, "Cụm 2")
+	s.Press("f4")
+	s.Paste(strings.Join(append(lines, last...), "\n"))
+	return s
+}
+
+func TestPastedMembers_LongListIsReadInBackground(t *testing.T) {
+	t.Parallel()
+	s := pasteLongList(t)
+
+	s.HoldCommands()
+	s.Press("ctrl+s").WantText(text.Calculating)
+	s.ReleaseCommands()
+
+	s.WantText(text.RosterImported, 150, 0)
+	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the members are not saved")
+}
+
+func TestPastedMembers_RefusedLongListReturnsToForm(t *testing.T) {
+	t.Parallel()
+	const refusal = "Dòng 151 (“ông Lê Văn Mẫu”): thiếu tên đơn vị"
+	s := pasteLongList(t, "| ông Lê Văn Mẫu")
+	s.Press("ctrl+s").Want(refusal, "Chi cục Mẫu 150")
+
+	s.Press("esc").WantNot(refusal)
+	s.Press("f4", "ctrl+u", "ctrl+s")
+	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the corrected list is not saved")
 }

@@ -123,18 +123,22 @@ func TestPastedMembers_AttendanceListAddsNobodyUnseen(t *testing.T) {
 	}
 }
 
-// pasteLongList opens the members' form of a new meeting, and pastes 150 names followed by the given lines.
-func pasteLongList(t *testing.T, last ...string) *story.Story {
-	t.Helper()
+// longList returns 150 lines with a name, followed by the given lines.
+func longList(last ...string) string {
 	var lines []string
 	for i := range 150 {
 		lines = append(lines, fmt.Sprintf("Chi cục Mẫu %d", i+1))
 	}
+	return strings.Join(append(lines, last...), "\n")
+}
 
+// pasteLongList pastes a [longList] into the members' form of a new meeting.
+func pasteLongList(t *testing.T, last ...string) *story.Story {
+	t.Helper()
 	s := story.Open(t, nil)
 	storytest.CreateMeeting(s, "Cụm 2")
 	s.Press("f4")
-	s.Paste(strings.Join(append(lines, last...), "\n"))
+	s.Paste(longList(last...))
 	return s
 }
 
@@ -159,4 +163,25 @@ func TestPastedMembers_RefusedLongListReturnsToForm(t *testing.T) {
 	s.Press("esc").WantNot(refusal)
 	s.Press("f4", "ctrl+u", "ctrl+s")
 	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the corrected list is not saved")
+}
+
+func TestPastedMembers_DoubtfulLongListIsPreviewed(t *testing.T) {
+	t.Parallel()
+	s := pasteLongList(t, "Khách mời:")
+	s.Press("ctrl+s").Want("151 dòng: 150 lấy, 1 bỏ")
+
+	s.Press("esc").Want("Chi cục Mẫu 150", "Khách mời:")
+	s.Press("ctrl+s", "f4")
+	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the members are not saved")
+}
+
+func TestPastedMembers_LongListJoinsCorrection(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AttendanceScreen).Choose(text.CorrectThis)
+	s.ChooseRow("Chỗ khác…")
+	s.ChooseRow("Danh sách thiếu một thành viên")
+	s.Choose(text.MembersList).Paste(longList())
+
+	s.Press("ctrl+s").WantText(text.RosterImported, 150, 0)
+	s.Assert(len(s.M().Units) == 5, "the members are saved before the correction is")
 }

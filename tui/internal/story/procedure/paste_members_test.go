@@ -142,16 +142,13 @@ func pasteLongList(t *testing.T, last ...string) *story.Story {
 	return s
 }
 
-func TestPastedMembers_LongListIsReadInBackground(t *testing.T) {
+func TestPastedMembers_RefusedLongListKeepsFormBelow(t *testing.T) {
 	t.Parallel()
-	s := pasteLongList(t)
+	s := story.Open(t, story.Created(3)).Show(ui.AttendanceScreen).Press("+")
+	s.Paste(longList("| ông Lê Văn Mẫu"))
+	s.Press("ctrl+s").Want("thiếu tên đơn vị")
 
-	s.HoldCommands()
-	s.Press("ctrl+s").WantText(text.Calculating)
-	s.ReleaseCommands()
-
-	s.WantText(text.RosterImported, 150, 0)
-	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the members are not saved")
+	s.Press("esc", "esc").Want("─ Thêm đơn vị")
 }
 
 func TestPastedMembers_RefusedLongListReturnsToForm(t *testing.T) {

@@ -41,7 +41,7 @@ func classifyCell(cell string) (c cellContent, hasCommonName bool) {
 		return networkAddress, false
 	case unmistakablePhonePattern().MatchString(cell):
 		return phoneNumber, false
-	case !hasLetter(cell), oneWord && strings.ContainsAny(cell, "0123456789"):
+	case !hasLetter(cell), oneWord && hasDigit(cell):
 		return figure, false
 	}
 	return classifyTextCell(name.Bare(cell))
@@ -137,7 +137,7 @@ func (known classifiedCells) examineColumn(sample []Line, columnIndex int) colum
 		organisations int
 		withoutDigits int
 	)
-	seen := map[string]bool{}
+	seen := make(map[string]bool, len(sample))
 	for _, l := range sample {
 		cell := l.cell(columnIndex)
 		c := known.classify(cell)
@@ -151,13 +151,12 @@ func (known classifiedCells) examineColumn(sample []Line, columnIndex int) colum
 		if c.hasCommonName {
 			e.common++
 		}
-		if !strings.ContainsAny(cell, "0123456789") {
-			withoutDigits++
-		}
 		if c.isOrganisation {
 			organisations++
 		}
-		if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {
+		if !hasDigit(cell) {
+			withoutDigits++
+		} else if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {
 			sequence++
 		}
 	}

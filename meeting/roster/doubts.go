@@ -187,7 +187,7 @@ func (r *Roster) mayJoinTwoNames(l Line) bool {
 // hasSeveralFigures reports whether a cell had several lines and has several groups of
 // digits, which would be read as one number.
 func hasSeveralFigures(l Line, at int) bool {
-	isNotFigure := func(word string) bool { return !strings.ContainsAny(word[:1], "0123456789") }
+	isNotFigure := func(word string) bool { return !hasDigit(word[:1]) }
 	return slices.Contains(l.Joined, at) && len(slices.DeleteFunc(strings.Fields(l.cell(at)), isNotFigure)) > 1
 }
 

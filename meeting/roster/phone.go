@@ -33,7 +33,7 @@ func Telephone(text string) (string, bool) {
 		text = whole // exported from a floating-point column
 	}
 	numbers := text
-	if hasLetter(text) {
+	if hasLetter(text) && hasDigit(text) {
 		numbers = phoneExtensionPattern().ReplaceAllString(text, "")
 	}
 	if strings.Trim(numbers, " 0123456789+().-–/,;") != "" {

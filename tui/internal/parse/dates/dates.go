@@ -85,8 +85,14 @@ func DateTimeExample(locale meeting.Locale) string { return exampleTime.Format(D
 // parseErrorWithExample returns an error for the input s that includes an
 // example of the locale's format.
 func parseErrorWithExample(locale meeting.Locale, cause error, s string) error {
-	day := FullDateExample(locale, 2021)
-	hour := exampleTime.Format(TimeLayout(locale))
-	examples := map[error]string{ErrDay: day, ErrHour: hour, ErrStart: DateTimeExample(locale)}
-	return &meeting.Refusal{Why: cause, Details: []any{s, examples[cause]}}
+	var example string
+	switch {
+	case errors.Is(cause, ErrDay):
+		example = FullDateExample(locale, 2021)
+	case errors.Is(cause, ErrHour):
+		example = exampleTime.Format(TimeLayout(locale))
+	case errors.Is(cause, ErrStart):
+		example = DateTimeExample(locale)
+	}
+	return &meeting.Refusal{Why: cause, Details: []any{s, example}}
 }

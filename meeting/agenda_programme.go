@@ -183,9 +183,14 @@ func (m *Meeting) PlannedMotions(it *Item) (motions []string) {
 // ChosenMotions returns the words of the motions that the secretary has planned under an item.
 // It omits those that are only guessed from the item's name.
 func (m *Meeting) ChosenMotions(it *Item) (motions []string) {
+	stored := m.storedMotions(it)
+	if len(stored) == 0 { // guessing is slow
+		return nil
+	}
+
 	business := rowsUnder(m.plan(), it)
 	guessed := append(m.proposeMotions(it, business), m.guessMotions(it, business)...)
-	for _, row := range m.storedMotions(it) {
+	for _, row := range stored {
 		if words := row.MotionWords(); words != "" && !slices.Contains(guessed, row) {
 			motions = append(motions, words)
 		}

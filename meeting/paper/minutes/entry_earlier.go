@@ -22,11 +22,11 @@ type rewordedPassage struct {
 func (w *writer) acceptOldWordings(sections []Section) {
 	rewordedBy := map[uint64][]rewordedPassage{}
 	for _, s := range sections {
-		alone := sync.OnceValue(func() []Section { return w.generateAlone(s.ID.AgendaItemID()) })
+		alone := sync.OnceValue(func() []Section { return w.generateAlone(s.ID.AgendaItemID(), true) })
 		for i := range s.Entries {
 			p := rewordedPassage{Entry: &s.Entries[i]}
 			hasBasis := p.isReworded() && p.Generated != nil && len(p.wording.Was) > 0
-			if !hasBasis || p.generatedWordsMatch(p.wording.Was) {
+			if !hasBasis || p.generatedWordsMatch(p.wording.Was) || p.warnsOnlyOfStyle() {
 				continue
 			}
 
@@ -59,6 +59,13 @@ func (w *writer) acceptOldWordings(sections []Section) {
 			accept(p)
 		}
 	}
+}
+
+// warnsOnlyOfStyle reports whether the reworded passage e gets the same warning, whatever the earlier minutes
+// said. A change of style would otherwise generate them for every rewording.
+func (e *Entry) warnsOnlyOfStyle() bool {
+	return e.wasRewordedBeforeMinutesStyleChanged() &&
+		!isSameButForAddedHonorifics(e.wordsWithoutMarkup(e.Lines), e.wordsWithoutMarkup(e.wording.Was))
 }
 
 // beforeLastChange finds the last event up to seq that is not an edit of the minutes. It returns the number of
@@ -127,27 +134,29 @@ func (w *writer) earlierMinutesOf(passages map[uint64][]rewordedPassage) iter.Se
 }
 
 // entry returns the earlier form of p, or nil if there was none. It builds the whole minutes only if
-// it must, because a change of style affects every reworded passage.
+// it must, because a new term may affect every reworded passage.
 func (h earlierMinutes) entry(p rewordedPassage) *Entry {
 	if h.w.M.Head().Seq == 0 {
 		return nil
 	}
-	if e := generatedEntry(h.w.generateAlone(p.item), p.Key); e != nil {
+	if e := generatedEntry(h.w.generateAlone(p.item, p.Kind == HeadingEntry), p.Key); e != nil {
 		return e
 	}
 	return generatedEntry(h.whole(), p.Key)
 }
 
 // generateAlone returns the generated section of an agenda item, as if the minutes had nothing else.
-// It returns nil if item is empty.
-func (w *writer) generateAlone(item meeting.ID) []Section {
+// It returns nil if item is empty. The number in the heading is slow to find, because it depends on the other items.
+func (w *writer) generateAlone(item meeting.ID, withHeading bool) []Section {
 	if item == "" {
 		return nil
 	}
 
 	alone := newWriterInMode(w.M, w.mode)
-	alone.numberedView = w.numbered()
-	return alone.agendaItemSections(func(it *meeting.Item) bool { return it.ID == item })
+	alone.numberedView, alone.omitsHeadings = w.numberedView, !withHeading
+	sections := alone.agendaItemSections(func(it *meeting.Item) bool { return it.ID == item })
+	w.numberedView = alone.numberedView
+	return sections
 }
 
 // generatedEntry returns the entry of sections with the given key, with its GeneratedLines, or nil if there is none.

@@ -28,9 +28,10 @@ func (w *writer) agendaItemSections(isWanted func(*meeting.Item) bool) (sections
 			continue
 		}
 
-		s, title := Section{ID: meeting.ItemSection(it.ID), Item: it}, w.numbered().Item(it.ID).Heading()
-		s.Entries = []Entry{
-			headingEntry(s.ID, document.Heading{Level: w.headingLevel(s), Text: w.NormaliseProse(title)}),
+		s := Section{ID: meeting.ItemSection(it.ID), Item: it}
+		if !w.omitsHeadings {
+			title := w.NormaliseProse(w.numbered().Item(it.ID).Heading())
+			s.Entries = []Entry{headingEntry(s.ID, document.Heading{Level: w.headingLevel(s), Text: title})}
 		}
 		s.Entries = slices.Concat(s.Entries, w.minutesEntriesForItemTiming(it, highest),
 			w.minutesEntriesForPresenter(it), w.minutesEntriesForItem(it))

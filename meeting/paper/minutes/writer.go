@@ -28,6 +28,7 @@ type writer struct {
 	sinceRollCall   []attendanceStep                // cache for attendanceChangesSinceRollCall
 	headingsApart   map[meeting.ID]bool             // the votes whose subheadings have passages of their own so far
 	nonVoters       meeting.Turnout                 // the members without a vote, if M leaves them out
+	omitsHeadings   bool                            // see generateAlone
 	omitsWarnings   bool                            // see SectionsWithoutWarnings
 	omitsOwners     bool                            // typed actions print without owners, which the notice lists apart
 }

@@ -44,15 +44,11 @@ func (w *Writer) findUniquePerson(match func(meeting.Person) bool) (meeting.Pers
 // (director), not "GIÁM ĐỐC SỞ" (director of the department).
 func officeWithoutOrganisation(office string, info meeting.Info) string {
 	office = name.Normalize(office)
-	if !strings.Contains(office, " ") {
-		return office
-	}
-
-	for at, organisation := 0, name.Fold(IssuerName(info))+" "; at < len(office); at++ {
+	for at := range len(office) {
 		if office[at] != ' ' || !standaloneOfficePattern().MatchString(office[:at]) {
 			continue
 		}
-		rest := name.Fold(office[at:]) + " "
+		rest, organisation := name.Fold(office[at:])+" ", name.Fold(IssuerName(info))+" "
 		namesOrganisation := strings.HasPrefix(organisation, rest) || strings.HasPrefix(rest, organisation)
 		if namesOrganisation && !strings.HasPrefix(rest, "hội đồng") {
 			return office[:at]
@@ -88,7 +84,14 @@ func (w *Writer) inferHeadOffice() string {
 	for _, u := range w.M.Units {
 		offices = append(offices, u.Sent().Office)
 	}
-	for _, office := range slices.Compact(offices) {
+
+	isTried := map[string]bool{}
+	for _, office := range offices {
+		if isTried[office] {
+			continue
+		}
+		isTried[office] = true
+
 		part := leaderOfficePattern().FindStringSubmatch(officeWithoutOrganisation(office, w.M.Info))
 		if part != nil && part[3] == "" {
 			return UpperFirst(part[2])

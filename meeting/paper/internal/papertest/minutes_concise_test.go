@@ -100,6 +100,15 @@ func TestMinutes_RewordingSurvivesChangeOfStyle(t *testing.T) {
 	}
 }
 
+func TestMinutes_EmphasisAloneGetsNoWarningAfterChangeOfStyle(t *testing.T) {
+	h := conciseConference(t).UseStyle(meeting.FullRecord).VoteByHands(8, 30, "r", "Thông qua báo cáo", 5, 0)
+	key := meeting.VoteKey("r")
+	lines := slices.Clone(h.Entry(key).GeneratedLines)
+	lines[0] = strings.Replace(lines[0], "báo cáo", "**báo cáo**", 1)
+
+	h.Reword(key, lines...).Concise().WantWarning(key, minutes.NoWarning)
+}
+
 func TestFullRecord_HasFiguresBesideRewording(t *testing.T) {
 	h := conciseConference(t).VoteByHands(8, 20, "r1", "Thông qua báo cáo", 4, 1).
 		VoteByHands(8, 30, "r2", "Họp hằng quý", 1, 4).

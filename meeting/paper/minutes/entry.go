@@ -119,7 +119,7 @@ type Entry struct {
 	onlyInOtherStyle  bool     // Generated comes from the other style, because this one omits the entry
 
 	// otherWordings holds GeneratedLines that state the same facts: those of a reworded action
-	// beside other actions, or those of an earlier release.
+	// beside other actions, those of an earlier release, or those without the notes on a correction.
 	otherWordings [][]string
 	entrySource
 }

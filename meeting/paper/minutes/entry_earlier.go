@@ -61,8 +61,8 @@ func (w *writer) acceptOldWordings(sections []Section) {
 	}
 }
 
-// warnsOnlyOfStyle reports whether the reworded passage e gets the same warning, whatever the earlier minutes
-// said. A change of style would otherwise generate them for every rewording.
+// warnsOnlyOfStyle reports whether the earlier minutes cannot affect the warning about the reworded passage e,
+// because [StyleChanged] takes precedence. They can affect it if the rewording only adds emphasis.
 func (e *Entry) warnsOnlyOfStyle() bool {
 	return e.wasRewordedBeforeMinutesStyleChanged() &&
 		!isSameButForAddedHonorifics(e.wordsWithoutMarkup(e.Lines), e.wordsWithoutMarkup(e.wording.Was))
@@ -146,7 +146,8 @@ func (h earlierMinutes) entry(p rewordedPassage) *Entry {
 }
 
 // generateAlone returns the generated section of an agenda item, as if the minutes had nothing else.
-// It returns nil if item is empty. The number in the heading is slow to find, because it depends on the other items.
+// It returns nil if item is empty. Unless withHeading is set, it omits the heading, whose number is slow to
+// find. If it does number the items, w keeps the result.
 func (w *writer) generateAlone(item meeting.ID, withHeading bool) []Section {
 	if item == "" {
 		return nil

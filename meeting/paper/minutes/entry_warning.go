@@ -114,7 +114,7 @@ func (e *Entry) warnIfEditsDisagreeWithRecord(ignoredPhrases *regexp.Regexp) War
 		return RecordGone
 	case e.Fact != meeting.Fact{}: // the secretary's words are the recorded decision or action
 	case e.generatedWordsMatch(e.Lines): // the record has caught up
-	case e.wasRewordedBeforeMinutesStyleChanged():
+	case e.wasRewordedBeforeMinutesStyleChanged(): // warnsOnlyOfStyle relies on the order of these cases
 		return StyleChanged
 	case !e.generatedWordsMatch(was):
 		return RecordChanged

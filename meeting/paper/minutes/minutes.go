@@ -50,6 +50,8 @@ func (w *writer) buildMinutes() document.Document {
 // The agenda items always keep their order. Short minutes gather the decisions
 // and actions after them, but before any items that close the meeting.
 func (w *writer) generateSections() []Section {
+	w.numbered() // the attendance is written by a fork of w, which would number the items again
+
 	head := Section{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}
 	items := w.agendaItemSections(func(*meeting.Item) bool { return true })
 	for i := range items {

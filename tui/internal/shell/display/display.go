@@ -59,7 +59,7 @@ type Facts struct {
 
 	// These are needed only while no dialog is open.
 	NextStep    ui.Action
-	Undo        *ui.Action // nil unless [Display.OffersUndo] is true
+	Undo        func() ui.Action // slow; nil unless [Display.OffersUndo] is true
 	HomeActions []ui.Action
 }
 
@@ -104,7 +104,7 @@ func (d *Display) Draw() (view tea.View, dialogs image.Rectangle) {
 	return d.Terminal.NewView(widget.FitBlock(console.Lines, s.W, s.H), console.Cursor), console.DialogBounds
 }
 
-// OffersUndo reports whether a frame with the given line has a place for the meeting's undo, which is slow to find.
+// OffersUndo reports whether a frame with the given line has a place for the meeting's undo.
 func (d *Display) OffersUndo(c *ui.Context, line typing.View) bool {
 	if d.Dialogs.Top() != nil || !d.Screens.IsOpen() {
 		return false

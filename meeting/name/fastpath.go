@@ -19,12 +19,12 @@ func isSimpleText(s string) bool {
 
 // isSimpleRune reports whether r is printable ASCII, a precomposed letter of
 // Vietnamese or a Western language, or a common dash, quotation mark,
-// middle dot or ellipsis. It excludes Ð and ð, which Clean replaces.
+// currency sign, middle dot or ellipsis. It excludes Ð and ð, which Clean replaces.
 func isSimpleRune(r rune) bool {
 	switch {
 	case r < utf8.RuneSelf:
 		return r >= ' ' && r != 0x7f
-	case r == '·':
+	case r == '·', r == '£', r == '€':
 		return true
 	case r < 'À', r > '…', r == 'Ð', r == 'ð':
 		return false

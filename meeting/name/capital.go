@@ -1,6 +1,7 @@
 package name
 
 import (
+	"strings"
 	"unicode"
 	"unicode/utf8"
 )
@@ -18,6 +19,12 @@ func Capitalise(s string) string {
 func IsCapitalised(s string) bool {
 	r, _ := utf8.DecodeRuneInString(s)
 	return unicode.IsUpper(r)
+}
+
+// IsUpper reports whether s has no letter that [strings.ToUpper] would change. It stops at the first such
+// letter, so it is quick for a long paragraph.
+func IsUpper(s string) bool {
+	return !strings.ContainsFunc(s, func(r rune) bool { return unicode.ToUpper(r) != r })
 }
 
 // AreCapitalised reports whether each of words starts with a capital, as in the name "Ada Quill". It

@@ -20,3 +20,11 @@ func TestAreCapitalised_NeedsCapitalInEveryWord(t *testing.T) {
 		}
 	}
 }
+
+func TestIsUpper_AgreesWithToUpper(t *testing.T) {
+	for _, s := range []string{"", "2027", "UBND TỈNH", "UBND tỉnh", "Đ/C", "đ", "STRAßE"} {
+		if got, want := IsUpper(s), s == strings.ToUpper(s); got != want {
+			t.Errorf("IsUpper(%q) = %v, want %v", s, got, want)
+		}
+	}
+}

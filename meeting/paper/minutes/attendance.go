@@ -218,7 +218,7 @@ func (w *writer) withItem(remark string, at time.Time) string {
 // publicItemAt returns the public item that began last before the given time, and its span. The item is
 // nil if none had begun.
 func (w *writer) publicItemAt(at time.Time) (item *meeting.Item, latest meeting.Span) {
-	for _, it := range w.Public().Items {
+	for _, it := range w.publicItems() {
 		for _, s := range it.Spans {
 			if !s.From.After(at) && !s.From.Before(latest.From) && !w.M.IsOnlyInProgramme(it) {
 				item, latest = it, s

@@ -24,6 +24,7 @@ type writer struct {
 	sharedChannel   meeting.Channel                 // the way in which everyone attended, if it is the same
 	votesByItem     map[meeting.ID][]*meeting.Round // cache for votesUnder
 	numberedView    *meeting.Meeting                // cache for numbered
+	publicItems     func() []*meeting.Item          // those of Public, which a fork need not work out again
 	editsByTime     []*meeting.Step                 // cache for editsBetween
 	sinceRollCall   []attendanceStep                // cache for attendanceChangesSinceRollCall
 	headingsApart   map[meeting.ID]bool             // the votes whose subheadings have passages of their own so far
@@ -62,6 +63,7 @@ func newMinutesWriter(m *meeting.Meeting, style meeting.MinutesStyle) *writer {
 func newWriterInMode(m *meeting.Meeting, mode mode) *writer {
 	w := &writer{mode: mode, sharedChannel: commonAttendanceChannel(m)}
 	w.writeTo(prose.NewWriter(m))
+	w.publicItems = func() []*meeting.Item { return w.Public().Items }
 	if w.isMinutes {
 		w.OmitsClockTimes = w.printsAsTyped()
 	}

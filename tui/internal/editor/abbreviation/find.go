@@ -165,17 +165,14 @@ func shortFormOf(word string) string {
 
 // withoutFirstCapital returns "đv" for "Đv". It returns words wholly in capitals unchanged.
 func withoutFirstCapital(words string) string {
-	if words == strings.ToUpper(words) {
+	if name.IsUpper(words) {
 		return words
 	}
 	first, size := utf8.DecodeRuneInString(words)
 	return string(unicode.ToLower(first)) + words[size:]
 }
 
-func isInCapitals(line string) bool {
-	words := withoutMarker(line)
-	return words == strings.ToUpper(words)
-}
+func isInCapitals(line string) bool { return name.IsUpper(withoutMarker(line)) }
 
 var romanNumerals = markup.RomanNumerals(39) // "CV" and "DC" are more often abbreviations
 
@@ -199,5 +196,5 @@ func looksAbbreviated(word string) bool {
 	if slices.Contains(romanNumerals, strings.ToLower(letters)) {
 		return false
 	}
-	return word == strings.ToUpper(word) || !strings.ContainsAny(name.Search(word), vowels)
+	return name.IsUpper(word) || !strings.ContainsAny(name.Search(word), vowels)
 }

@@ -21,7 +21,7 @@ func IsCapitalised(s string) bool {
 	return unicode.IsUpper(r)
 }
 
-// IsUpper reports whether s has no letter that [strings.ToUpper] would change. It stops at the first such
+// IsUpper reports whether s has no letter that [unicode.ToUpper] would change. It stops at the first such
 // letter, so it is quick for a long paragraph.
 func IsUpper(s string) bool {
 	return !strings.ContainsFunc(s, func(r rune) bool { return unicode.ToUpper(r) != r })

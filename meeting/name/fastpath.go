@@ -18,8 +18,8 @@ func isSimpleText(s string) bool {
 }
 
 // isSimpleRune reports whether r is printable ASCII, a precomposed letter of
-// Vietnamese or a Western language, or a common dash, quotation mark,
-// currency sign, middle dot or ellipsis. It excludes Ð and ð, which Clean replaces.
+// Vietnamese or a Western language, £, €, or a common dash, quotation mark,
+// middle dot or ellipsis. It excludes Ð and ð, which Clean replaces.
 func isSimpleRune(r rune) bool {
 	switch {
 	case r < utf8.RuneSelf:

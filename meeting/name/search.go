@@ -59,7 +59,7 @@ func isApostrophe(r rune) bool { return r == '\'' || r == '’' }
 // searchRunes returns a table that maps each simple rune (see isSimpleRune) to
 // its form in a search key: a letter, a digit, a space or dropRune.
 var searchRunes = sync.OnceValue(func() []rune {
-	table := make([]rune, '€'+1)
+	table := make([]rune, '€'+1) // € is the highest simple rune
 	for r := range table {
 		table[r] = ' '
 		if isApostrophe(rune(r)) {

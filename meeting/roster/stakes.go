@@ -178,11 +178,15 @@ func (r Roster) RereadWithVotingWeights(m *meeting.Meeting) Roster {
 		numbers:   m.Info.Locale.Lang(),
 		hasStakes: m.IsWeighted() && slices.ContainsFunc(m.Units, func(u *meeting.Unit) bool { return u.Stake > 0 }),
 	}
-	mayImportStakes := m.IsWeighted() || r.columnOf(Stake) >= 0
-	if !mayImportStakes || hints.weighting == r.hints.weighting {
+	if !r.mayImportStakes(m) || hints.weighting == r.hints.weighting {
 		return r
 	}
 	return r.reread(hints)
+}
+
+// mayImportStakes reports whether m has weighted voting, or r has a column for the amount owned.
+func (r Roster) mayImportStakes(m *meeting.Meeting) bool {
+	return m.IsWeighted() || r.columnOf(Stake) >= 0
 }
 
 // weightingHints holds the facts about a meeting that decide how a list's shares,

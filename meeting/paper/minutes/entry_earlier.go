@@ -62,7 +62,7 @@ func (w *writer) acceptOldWordings(sections []Section) {
 }
 
 // warnsOnlyOfStyle reports whether the earlier minutes cannot affect the warning about the reworded passage e,
-// because [StyleChanged] takes precedence. They can affect it if the rewording only adds emphasis.
+// because [StyleChanged] takes precedence. It returns false if the rewording only adds emphasis or honorifics.
 func (e *Entry) warnsOnlyOfStyle() bool {
 	return e.wasRewordedBeforeMinutesStyleChanged() &&
 		!isSameButForAddedHonorifics(e.wordsWithoutMarkup(e.Lines), e.wordsWithoutMarkup(e.wording.Was))

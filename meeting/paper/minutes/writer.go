@@ -24,7 +24,7 @@ type writer struct {
 	sharedChannel   meeting.Channel                 // the way in which everyone attended, if it is the same
 	votesByItem     map[meeting.ID][]*meeting.Round // cache for votesUnder
 	numberedView    *meeting.Meeting                // cache for numbered
-	publicItems     func() []*meeting.Item          // those of Public, which a fork need not work out again
+	publicItems     func() []*meeting.Item          // returns the items of Public; forks share it
 	editsByTime     []*meeting.Step                 // cache for editsBetween
 	sinceRollCall   []attendanceStep                // cache for attendanceChangesSinceRollCall
 	headingsApart   map[meeting.ID]bool             // the votes whose subheadings have passages of their own so far

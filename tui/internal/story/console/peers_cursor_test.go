@@ -16,8 +16,10 @@ func TestPeers_SpeechDoesNotMoveCursorOfHiddenEditor(t *testing.T) {
 	a.Press("Quỹ lớp còn dư.", "enter", "f2", "điểm danh", "enter", "down")
 
 	for _, body := range []meeting.Body{
-		meeting.SpeechQueued{ID: "s1", Unit: story.MemberID(1), Speaker: "Lan"}, meeting.SpeechBegun{Speech: "s1"},
-		meeting.SpeechNoted{Speech: "s1", Note: "Đồng ý."}, meeting.SpeechEnded{Speech: "s1"},
+		meeting.SpeechQueued{ID: "s1", Unit: story.MemberID(1), Speaker: "Lan"},
+		meeting.SpeechBegun{Speech: "s1"},
+		meeting.SpeechNoted{Speech: "s1", Note: "Đồng ý."},
+		meeting.SpeechEnded{Speech: "s1"},
 	} {
 		b.Send(ui.RecordOf(body))
 	}

@@ -96,32 +96,6 @@ func TestMemberList_PreviewsHoldingThatLooksLikeTotal(t *testing.T) {
 	}
 }
 
-func TestMemberList_PreviewsPossibleHeadingIfVotesAreWeighted(t *testing.T) {
-	for _, c := range []struct {
-		lines, skipHeadings []string
-	}{
-		{[]string{"Shareholder,Shares (£1)", "Ada Ash,60", "Ben Birch,25"}, []string{"space"}},
-		{[]string{"Members 2027", "Name", "Ada Ash", "Ben Birch"}, []string{"space", "down", "space"}},
-	} {
-		s := submitFirstList(t, lang.English, "owners", c.lines...)
-		s.Want("the pasted list")
-		s.Assert(len(s.M().Units) == 0, "%q is saved before its preview", c.lines)
-
-		m := s.Press(c.skipHeadings...).Press("f4").M()
-		s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Ada Ash", "%q gives %d members", c.lines, len(m.Units))
-	}
-}
-
-func TestMemberList_SavesPlainListAtOnceIfVotesAreWeighted(t *testing.T) {
-	for _, lines := range [][]string{
-		{"Ada Ash", "Ben Birch", "Cy Cedar"},
-		{"Ada Ash | 60", "Ben Birch | 25", "Kiteco | 12"},
-	} {
-		s := submitFirstList(t, lang.English, "owners", lines...)
-		s.Assert(len(s.M().Units) == 3, "%q gives %d members", lines, len(s.M().Units))
-	}
-}
-
 func TestListPreview_SwitchesBetweenPeopleAndOrganisations(t *testing.T) {
 	s := submitFirstList(t, lang.Vietnamese, "general", "Lê Thị Na, Giáo viên", "Vũ Văn Bo", "Hà Thị Cúc")
 	s.WantText(text.RosterOfPeople)

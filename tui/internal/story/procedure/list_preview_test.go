@@ -2,6 +2,7 @@ package procedure_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -94,6 +95,24 @@ func TestMemberList_PreviewsHoldingThatLooksLikeTotal(t *testing.T) {
 		m := s.Press("f4", "f4").M()
 		s.Assert(len(m.Units) == 5, "%d members", len(m.Units))
 	}
+}
+
+func TestMemberList_PreviewsRowWithoutStakeAmongOthers(t *testing.T) {
+	rows := []string{"Ada Ash | 60", "Ben Birch | 25", "Kiteco | 12"}
+	want := submitFirstList(t, lang.English, "owners", rows...).M().Units
+
+	s := submitFirstList(t, lang.English, "owners", append([]string{"Share Register"}, rows...)...)
+	s.Want("Share Register (name only)")
+	s.Assert(len(s.M().Units) == 0, "the list is saved before its preview")
+
+	got := s.Press("space", "f4").M().Units
+	isSame := func(a, b *meeting.Unit) bool { return a.Name == b.Name && a.Stake == b.Stake }
+	s.Assert(len(want) == len(rows) && slices.EqualFunc(got, want, isSame), "the heading changes the members")
+}
+
+func TestMemberList_SavesListWithoutAnyStakesAtOnce(t *testing.T) {
+	s := submitFirstList(t, lang.English, "owners", "Ada Ash", "Ben Birch", "The Wren Family Trust", "Kiteco")
+	s.Assert(len(s.M().Units) == 4, "%d members", len(s.M().Units))
 }
 
 func TestListPreview_SwitchesBetweenPeopleAndOrganisations(t *testing.T) {

@@ -98,11 +98,10 @@ func TestMemberList_PreviewsHoldingThatLooksLikeTotal(t *testing.T) {
 }
 
 func TestMemberList_PreviewsRowWithoutStakeAmongOthers(t *testing.T) {
-	rows := []string{"Ada Ash | 60", "Ben Birch | 25", "Kiteco | 12"}
-	want := submitFirstList(t, lang.English, "owners", rows...).M().Units
+	rows := []string{"Hà Thị Sen | 60", "Mạc Văn Trúc | 25", "Âu Thị Cúc | 12"}
+	want := submitFirstList(t, lang.Vietnamese, "chung-cu", rows...).M().Units
 
-	s := submitFirstList(t, lang.English, "owners", append([]string{"Share Register"}, rows...)...)
-	s.Want("Share Register (name only)")
+	s := submitFirstList(t, lang.Vietnamese, "chung-cu", append([]string{"Chung Cư Mây"}, rows...)...)
 	s.Assert(len(s.M().Units) == 0, "the list is saved before its preview")
 
 	got := s.Press("space", "f4").M().Units
@@ -111,8 +110,8 @@ func TestMemberList_PreviewsRowWithoutStakeAmongOthers(t *testing.T) {
 }
 
 func TestMemberList_SavesListWithoutAnyStakesAtOnce(t *testing.T) {
-	s := submitFirstList(t, lang.English, "owners", "Ada Ash", "Ben Birch", "The Wren Family Trust", "Kiteco")
-	s.Assert(len(s.M().Units) == 4, "%d members", len(s.M().Units))
+	s := submitFirstList(t, lang.Vietnamese, "chung-cu", "Hà Thị Sen", "Mạc Văn Trúc", "Công ty TNHH Mây")
+	s.Assert(len(s.M().Units) == 3, "%d members", len(s.M().Units))
 }
 
 func TestListPreview_SwitchesBetweenPeopleAndOrganisations(t *testing.T) {

@@ -170,6 +170,10 @@ func (m *Meeting) checkVotesAreHeld(isWeighted bool) error {
 	return refuseIf(len(cards) > 0 && !hasVotes, errNobodyHoldsVotes)
 }
 
+// NeedsStakes reports whether a member of m needs a stake in order to have any votes. With [StatedVotes], a
+// member without a stake has one vote.
+func (m *Meeting) NeedsStakes() bool { return m.IsWeighted() && m.Weighting.Measure != StatedVotes }
+
 // SumStakesOfListedMembers adds up what the members on the list own, such as
 // shares or floor area. missing is the number of voting members whose amount is
 // needed but was not entered.
@@ -178,10 +182,10 @@ func (m *Meeting) SumStakesOfListedMembers() (sum Stake, missing People) {
 		sum += u.Stake
 		switch {
 		case u.Stake > 0 || !m.IsWeighted() || !m.HasVote(u):
-		case m.Weighting.Measure == StatedVotes:
-			sum += WholeStake
-		default:
+		case m.NeedsStakes():
 			missing++
+		default:
+			sum += WholeStake
 		}
 	}
 	return sum, missing

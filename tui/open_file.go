@@ -34,6 +34,9 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 		c := current()
 		return a.handle(importer.PreviewTypedMembers(c.Context, c.Files, r))
 	})
+	onRun(t, func(r attendance.CheckVoters) tea.Cmd {
+		return a.handle(importer.CheckVoters(a.screenContext(), a.backend, r))
+	})
 
 	onRun(t, func(r openfile.LeaveMeeting) tea.Cmd {
 		return a.wrapToLeaveMeeting(func() tea.Cmd { return tea.Batch(a.leaveMeeting(), a.handle(r.Then)) })()

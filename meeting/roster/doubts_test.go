@@ -123,9 +123,10 @@ func TestNewPlan_MergedNameIsOneMember(t *testing.T) {
 	}
 }
 
-func TestNewPlan_QuantityDoesNotTellNamesakesApart(t *testing.T) {
+func TestNewPlan_OnlyPersonalDetailTellsNamesakesApart(t *testing.T) {
 	for list, refused := range map[string]int{
-		"Name;Age\nAnn Lee;41\nBen Roy;52\nAnn Lee;42":                 1,
+		"Name;Age\nAnn Lee;41\nBen Roy;52\nAnn Lee;42":                 0,
+		"Name;Flat\nAda Reed;1\nJo Pike;2\nJo Pike;7":                  0,
 		"Name;Paid\nAnn Lee;$20000\nBen Roy;$25000\nAnn Lee;$30000":    1,
 		"ID;Name;Town\n1;Ann Lee;York\n2;Ben Roy;Hull\n3;Ann Lee;York": 1,
 		"Name;Card\nAnn Lee;M041\nBen Roy;M052\nAnn Lee;M042":          0,

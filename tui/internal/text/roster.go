@@ -229,11 +229,15 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 	}
 
 	if p.ListedStake > 0 {
-		return strings.TrimSpace(strings.Join(parts, ", ") + ". " +
-			DescribeMembersTotalHoldings(l, p.Weighting, p.ListedStake) +
-			" " + l.T(p.Weighting.RoundingSentence()))
+		return strings.Join(parts, ", ") + ". " + RosterStakes(l, p)
 	}
 	return strings.Join(parts, ", ")
+}
+
+// RosterStakes returns the sum of the stakes in a list, and says how they are rounded.
+func RosterStakes(l lang.Speaker, p roster.Plan) string {
+	sum := DescribeMembersTotalHoldings(l, p.Weighting, p.ListedStake)
+	return strings.TrimSpace(sum + " " + l.T(p.Weighting.RoundingSentence()))
 }
 
 // RosterDoubts returns preview lines about the rows of a member list that might
@@ -496,5 +500,9 @@ var (
 	RosterInThousands  = lang.Text{"%s điểm", "%s points"}
 	RosterWithDecimals = lang.Text{"%s điểm và phần thập phân", "%s and its decimals"}
 	RosterNoVotes      = lang.Text{"Không cột nào", "None of these"}
+	RosterKeepColumn   = lang.Text{"Để nguyên", "Leave as it is"}
+	RosterColumnHint   = lang.Text{"Nhấn Enter để chọn nội dung của cột này.", "Press Enter to say what this column contains."}
+	KeyColumnContents  = lang.Text{"nội dung cột", "column's contents"}
+	KeyColumns         = lang.Text{"chọn cột", "select a column"}
 	KeyWholeName       = lang.Text{"giữ nguyên hoặc tách tên", "keep whole or split"}
 )

@@ -197,10 +197,7 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 	} {
 		s.Find(s.M().Info.Settings.Substitute(lang.Vietnamese, text.MembersList.Label))
 		s.Paste(list)
-		s.Press("ctrl+s")
-		if len(s.M().Units) == 5 { // a ward is no usual position, so newcomers are previewed
-			s.Press("f4")
-		}
+		s.Press("ctrl+s").ConfirmRows()
 		var names []string
 		for _, u := range s.M().Units[5:] {
 			names = append(names, u.Name)

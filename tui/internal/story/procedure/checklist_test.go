@@ -30,7 +30,10 @@ func TestChecklist_LeadsThroughMissingRows(t *testing.T) {
 	s.Golden("new")
 	for _, answer := range []string{"Vụ Sen\nVụ Cúc", "Trần Văn Tùng", "Lê Thị Mai", "Đỗ Văn Trúc"} {
 		s.Press("f4").Paste(answer)
-		s.Assert(showsChecklist(s.Press("f4")), "saving %q did not return to the list", answer)
+		if s.Press("f4").AsksForVoters() {
+			s.Press("2", "f4")
+		}
+		s.Assert(showsChecklist(s), "saving %q did not return to the list", answer)
 	}
 	s.Press("f4", "enter", "f4", "down", "enter", "f4", "Cùng thi đua.", "f4") // address, scores, pledge
 	s.Press("f4", "Trần Văn Tùng", "f4")                                       // this year's head

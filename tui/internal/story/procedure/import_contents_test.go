@@ -19,7 +19,7 @@ func TestImport_ProposesLetterheadAndAddsAwards(t *testing.T) {
 	s.WantText(text.RosterAwardsKey, "Cúp Sen")
 	s.Press("ctrl+o")
 	s.WantText(text.RosterNewAwards, "Cúp Sen")
-	s.Press("enter", "f4")
+	s.Press("1", "enter", "f4")
 	s.Want("Cụm thi đua số 9")
 	s.Press("ctrl+s")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])

@@ -54,7 +54,7 @@ func TestNewerList_RenamesAndRemovesMissingMembers(t *testing.T) {
 	s := previewListFile(openWeatherCluster(t, task), mergedCluster...)
 	s.Want("Not in this list: Vụ Gió; Vụ Mưa.")
 	answerAndWait(s, "thoi tiet", "remove").Want("Vụ Gió → now called Vụ Thời tiết", "Vụ Mưa → remove")
-	wantVoters(s.Press("f4"), "Vụ Thời tiết", "Cục Nắng", "Cục Sương")
+	wantVoters(s.Press("3", "f4"), "Vụ Thời tiết", "Cục Nắng", "Cục Sương")
 	s.Want("Removed 1, renamed 1.")
 
 	year := s.M().UnitYear("Vụ Thời tiết")
@@ -71,17 +71,17 @@ func TestNewerList_GivesNewRepresentativeNoPost(t *testing.T) {
 	s := previewListFile(openWeatherCluster(t, meeting.OfficerAdded{Officer: secretary}),
 		"Đơn vị|Người đại diện", "Vụ Gió|Vũ Văn Bo", "Vụ Bão|Đỗ Văn Dũng",
 		"Cục Nắng|Hà Thị Cúc", "Cục Sương|Tạ Văn Quý")
-	wantVoters(answerAndWait(s, "bao").Press("f4"), "Vụ Gió", "Vụ Bão", "Cục Nắng", "Cục Sương")
+	wantVoters(answerAndWait(s, "bao").Press("4", "f4"), "Vụ Gió", "Vụ Bão", "Cục Nắng", "Cục Sương")
 	s.Assert(s.M().With(meeting.Secretary)[0] == secretary, "the officers are %v", s.M().Officers)
 }
 
 func TestNewerList_ReplacesRemovedChair(t *testing.T) {
 	s := submitFirstList(t, lang.English, "annual", "Ada Reed, Chair", "Ben Holt, Secretary", "Cy Marsh", "Gus Pike")
 	pasteMembers(s.Choose(text.MembersList), "Ivy Stone, Chair\nBen Holt, Secretary\nCy Marsh\nGus Pike, Treasurer")
-	s.Press("end", "space").Want("skipped by you", "Not in this list: Ada Reed.")
+	s.Press("end", "space").Want("(skipped by you)", "Not in this list: Ada Reed.")
 	answerAndWait(s, "remove").Want("Ada Reed is no longer the chair. Ivy Stone will chair.")
 
-	storytest.WantText(t, s.Press("f4").MinutesText(), "Ivy Stone", "!Ada Reed")
+	storytest.WantText(t, s.Press("4", "f4").MinutesText(), "Ivy Stone", "!Ada Reed")
 	storytest.WantText(t, s.Press("ctrl+z").MinutesText(), "Ada Reed", "!Ivy Stone")
 }
 
@@ -90,7 +90,7 @@ func TestNewerList_KeepsSecretaryWhoRepresentsAnotherMember(t *testing.T) {
 	for representative, want := range map[string]int{"Lê Thị Na": 1, "Vũ Văn Bo": 0} {
 		s := previewListFile(openWeatherCluster(t, meeting.OfficerAdded{Officer: secretary}),
 			"Đơn vị|Người đại diện", "Vụ Mưa|"+representative, "Cục Nắng|Hà Thị Cúc", "Cục Sương|Tạ Văn Quý")
-		m := answerAndWait(s, "remove").Press("f4").M()
+		m := answerAndWait(s, "remove").Press("3", "f4").M()
 		s.Assert(len(m.Units) == 3 && len(m.With(meeting.Secretary)) == want, "the officers are %v", m.Officers)
 	}
 }
@@ -104,7 +104,7 @@ func TestNewerList_AsksAgainForRemovedHead(t *testing.T) {
 		s := previewListFile(openWeatherCluster(t, meeting.ClusterHeadsNamed{ClusterHeads: heads}), mergedCluster...)
 		answerAndWait(s, "remove all").Want(heads.Head.Name + " is no longer the Trưởng Cụm.")
 
-		got := ui.OrZero(s.Press("f4").M().ClusterHeads)
+		got := ui.OrZero(s.Press("3", "f4").M().ClusterHeads)
 		s.Assert(got.Head.IsZero() && slices.Equal(got.Deputies, heads.Deputies), "the heads are %+v", got)
 		s.Find("checklist")
 		s.WantRow(text.PrepareNoHead[lang.English], "○")
@@ -119,7 +119,7 @@ func TestNewerList_RenamesHeadAndRemovesDeputy(t *testing.T) {
 	s := previewListFile(openWeatherCluster(t, meeting.ClusterHeadsNamed{ClusterHeads: heads}), mergedCluster...)
 	answerAndWait(s, "thoi tiet", "remove").Want("Vụ Mưa is no longer the Phó Trưởng Cụm.")
 
-	got := s.Press("f4").M().ClusterHeads
+	got := s.Press("3", "f4").M().ClusterHeads
 	s.Assert(got.Head.Name == "Vụ Thời tiết" && len(got.Deputies) == 0, "the heads are %+v", got)
 
 	wantVoters(s.Press("ctrl+z"), "Vụ Gió", "Vụ Mưa", "Cục Nắng", "Cục Sương")
@@ -147,7 +147,7 @@ func TestImport_PartialListLacksNobody(t *testing.T) {
 	} {
 		s := previewListFile(openWeatherCluster(t), rows...)
 		s.WantNot("Not in this list", "can vote")
-		s.Assert(len(s.Press("f4").M().Units) > 4, "%q is not imported", rows)
+		s.Assert(len(s.ConfirmRows().M().Units) > 4, "%q is not imported", rows)
 	}
 }
 

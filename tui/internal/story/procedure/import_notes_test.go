@@ -34,9 +34,9 @@ func wantWithoutVote(s *story.Story, m *meeting.Meeting, n int, member string) {
 func TestPastedList_ShowsNotesAndMarksWhoHasNoVote(t *testing.T) {
 	s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "chi-bo"), partyCell)
 	s.Want("Đỗ Thị Xuyến (Đảng viên dự bị)")
-	s.Press("x").Want("1 không biểu quyết")
+	s.Press("x").Want("x có quyền biểu quyết")
 	s.WantRow("Đỗ Thị Xuyến", "× không")
-	wantWithoutVote(s, s.Press("enter").M(), 3, "Đỗ Thị Xuyến")
+	wantWithoutVote(s, s.Press("2", "enter").M(), 3, "Đỗ Thị Xuyến")
 	draft, _ := s.Backend.Draft(story.MeetingID, "members")
 	s.Assert(len(draft) == 0, "the draft remains: %s", draft)
 }
@@ -44,15 +44,15 @@ func TestPastedList_ShowsNotesAndMarksWhoHasNoVote(t *testing.T) {
 func TestPastedList_CancellingPreviewKeepsText(t *testing.T) {
 	s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "chi-bo"), partyCell)
 	s.Press("esc").Want("Vũ Văn Bo")
-	wantWithoutVote(s, s.Press("ctrl+s", "x", "x", "enter").M(), 3, "")
+	wantWithoutVote(s, s.Press("ctrl+s", "x", "x", "3", "enter").M(), 3, "")
 }
 
 func TestPastedList_NamesEverySkippedColumn(t *testing.T) {
 	for list, want := range map[string]string{
 		"Name\tStatus\nAda Reed\tFull\nBen Holt\tFull\nCy Marsh\tAssociate":   "Notes: Cy Marsh (Associate)",
 		"Name\tOffice\t\nAda Reed\tChair\t\nBen Holt\t\tjoins in May":         "Notes: Ben Holt (joins in May)",
-		"Name\tEmail\nAda Reed\tada@example.org\nBen Holt\tben@example.org":   "Columns skipped: Email",
-		"No.\tName\tOffice\n104\tAda Reed\tChair\n230\tBen Holt\tTreasurer\n": "Columns skipped: No.",
+		"Name\tEmail\nAda Reed\tada@example.org\nBen Holt\tben@example.org":   "columns skipped: Email",
+		"No.\tName\tOffice\n104\tAda Reed\tChair\n230\tBen Holt\tTreasurer\n": "columns skipped: No.",
 	} {
 		pasteMembers(storytest.OpenOfType(t, lang.English, "board"), list).Want(want)
 	}
@@ -64,7 +64,7 @@ func TestPreview_KeepsNotesBesideMembersInWideList(t *testing.T) {
 	s.Resize(80, 24)
 	s.Want("Ben Day", "Notes: Ben Day (observer)")
 	s.WantRow("observer", "Ben Day")
-	wantWithoutVote(s, s.Press("x", "enter").M(), 2, "Ben Day")
+	wantWithoutVote(s, s.Press("x", "1", "enter").M(), 2, "Ben Day")
 
 	s.Press("ctrl+o", "enter").Want(text.RosterWithoutVote.With(1)[lang.English])
 	wantWithoutVote(s, s.Press("x", "enter").M(), 2, "")
@@ -74,7 +74,7 @@ func TestPastedList_ProposesRolesAfterNames(t *testing.T) {
 	const list = "1. Flo Fern, Clerk (non-voting)\n2. Ada Reed - Chair\n3. Ben Holt (Senior)\n4. Cy Marsh | Treasurer"
 	s := storytest.OpenOfType(t, lang.English, "board")
 	s.WantNoEvents(func() { pasteMembers(s, list).Want("Text after a name: “non-voting”, “Chair”") })
-	m := s.Press("x", "enter").M()
+	m := s.Press("x", "3", "enter").M()
 	wantWithoutVote(s, m, 4, "Flo Fern")
 	for i, want := range []string{"Flo Fern, Clerk", "Ada Reed, Chair", "Ben Holt", "Cy Marsh, Treasurer"} {
 		s.Assert(m.Units[i].Label() == want, "member %d is %q, want %q", i, m.Units[i].Label(), want)
@@ -97,14 +97,15 @@ func TestPastedList_PreviewKeepsOtherCells(t *testing.T) {
 		{lang.English, "owners", "Ada Reed@ | Flat 2 | 70\nBen Holt | 30"},
 		{lang.English, "board", "Mrs Ada Reed@ | 07700 900123\nName Smith | Treasurer"},
 	} {
-		describe := func(remark string, keys ...string) (members string) {
-			s := pasteMembers(storytest.OpenOfType(t, c.language, c.kind), strings.Replace(c.list, "@", remark, 1))
-			for _, u := range s.Press(keys...).M().Units {
+		describe := func(s *story.Story) (members string) {
+			for _, u := range s.M().Units {
 				members += fmt.Sprintln(u.Name, u.Representative, u.Phone, u.Stake)
 			}
 			return members
 		}
-		if got, want := describe(" (mới)", "enter"), describe(""); got != want || want == "" {
+		pasted := pasteFirstList(t, c.language, c.kind, strings.Replace(c.list, "@", " (mới)", 1)).ConfirmRows()
+		typed := submitFirstList(t, c.language, c.kind, strings.Replace(c.list, "@", "", 1))
+		if got, want := describe(pasted), describe(typed); got != want || want == "" {
 			t.Errorf("%q: got\n%swant\n%s", c.list, got, want)
 		}
 	}
@@ -116,7 +117,7 @@ func TestPastedList_AsksAboutThousand(t *testing.T) {
 		s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), list)
 		s.WantNoEvents(func() { s.Press("enter").Want("“1.000” là bao nhiêu điểm?") })
 		s.ChooseRow(answer)
-		m := s.Press("enter").M()
+		m := s.Press("2", "enter").M()
 		got, _ := m.Total(m.Units[0].ID)
 		s.Assert(got == want, "the score is %v, want %v", got, want)
 	}
@@ -124,7 +125,7 @@ func TestPastedList_AsksAboutThousand(t *testing.T) {
 
 func TestPastedList_KeepsNamesakeUnits(t *testing.T) {
 	const list = "Đơn vị\tTrực thuộc\tĐiện thoại\nKhoa Dược\tBệnh viện Mây\nKhoa Dược\tBệnh viện Gió"
-	s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), list).Press("enter", "enter")
+	s := pasteMembers(storytest.OpenOfType(t, lang.Vietnamese, "year-end"), list).Press("2", "enter", "enter")
 	s.Assert(len(s.M().Units) == 2 && s.M().Units[1].Name == "Khoa Dược (Bệnh viện Gió)", "%s", s.Screen())
 }
 

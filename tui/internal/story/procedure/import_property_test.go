@@ -69,9 +69,9 @@ func TestNewerList_DoesWhatPreviewAndAnswersSay(t *testing.T) {
 				storytest.PickEach(s, answer)
 			}
 
-			promised := s.LineWith("can vote")
-			m := s.Press("f4").M()
-			storytest.WantText(t, promised, fmt.Sprintf(" %d of %d ", m.WithVotersOnly().Members(), m.Members()))
+			promised := s.Press("99", "f4").LineWith("list has")
+			m := s.ConfirmRows().M()
+			storytest.WantText(t, promised, fmt.Sprintf("list has %d.", m.WithVotersOnly().Members()))
 
 			isSame := func(a, b *meeting.Unit) bool { return a.ID == b.ID && a.Name == b.Name }
 			s.Assert(len(m.Units) == len(want)+len(newcomers) && slices.EqualFunc(m.Units[:len(want)], want, isSame),

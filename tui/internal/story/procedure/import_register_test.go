@@ -22,7 +22,7 @@ func TestImport_Registrations(t *testing.T) {
 		s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 		s.Want("“" + first.Name + " hạng nhất”")
 		s.Press("enter", "down", "down", "down", "down", "enter") // keep both members that the list lacks
-		s.Press("enter", "enter")
+		s.Press("5", "enter", "enter")
 		s.Assert(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d members, registered: %+v", len(s.M().Units),
 			s.M().Register)
 		s.Press("ctrl+o", "enter", "enter", "down", "down", "down", "down", "enter", "enter", "enter")
@@ -39,10 +39,9 @@ func TestImport_RegistrationsFromAssignedColumn(t *testing.T) {
 	s := story.Open(t, nil)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))
 	s.Press("down", "enter", "enter", "enter", "right")
-	s.Want("d đăng ký")
-	s.Press("d")
+	s.Press("enter", "dang ky", "enter")
 	s.Want("đăng ký: " + award)
-	s.Press("enter", "f4", "Cụm 2", "ctrl+s")
+	s.Press("1", "enter", "f4", "Cụm 2", "ctrl+s")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])
 	s.Assert(len(m.Registrations(m.Elections[0].ID)) == 1, "registered: %+v", m.Register)
 }

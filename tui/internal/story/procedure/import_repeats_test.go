@@ -65,7 +65,7 @@ func TestNewerList_AsksAboutChangedBracket(t *testing.T) {
 	} {
 		s := submitFirstList(t, lang.English, "board", "Ada Reed", "Ben Holt", "Cy Marsh", "Ann Lee (Oakham)")
 		previewListFile(s.Press("f4"), "Name", "Ann Lee (Ryde)", "Ed Lake")
-		wantVoters(answerAndWait(s, answer).Press("f4"), want...)
+		wantVoters(answerAndWait(s, answer).ConfirmRows(), want...)
 	}
 }
 
@@ -99,15 +99,15 @@ func TestScoreSheet_AddsUnknownRowsOnRequest(t *testing.T) {
 	wantVoters(s.Press("f4"), "Vụ Gió", "Vụ Mưa", "Cục Nắng", "Cục Sương", "Báo Mây", "Đài Mây")
 }
 
-func TestScoreSheet_AsksNothingIfRowsMatchOrAreFirstList(t *testing.T) {
+func TestScoreSheet_AsksOnlyForNumberOfVotersIfItIsListOfMembers(t *testing.T) {
 	s := previewScores(openWeatherCluster(t), "Đơn vị|Tổng điểm", "VỤ GIÓ|95", "Vụ Mưa|94")
 	wantTotal(s.Press("f4"), "Vụ Gió", "95")
 
 	s = previewScores(story.Open(t, story.Created(0)), "Đơn vị|Tổng điểm", "Vụ Gió|95", "Vụ Mưa|94")
-	wantVoters(s.Press("f4"), "Vụ Gió", "Vụ Mưa")
+	wantVoters(s.Press("2", "f4"), "Vụ Gió", "Vụ Mưa")
 
 	s = previewListFile(openWeatherCluster(t), "Đơn vị|Tổng điểm", "Báo Mây|93")
-	wantTotal(s.Press("f4"), "Báo Mây", "93")
+	wantTotal(s.Press("5", "f4"), "Báo Mây", "93")
 }
 
 func TestScoreSheet_MirrorHidesQuestion(t *testing.T) {

@@ -48,7 +48,7 @@ func TestImport_GuestsOfficeIsNoMember(t *testing.T) {
 	guests := len(s.M().Guests)
 	for range 2 {
 		importOnlyFile(s)
-		m := s.Press("f4", "esc").M()
+		m := s.ConfirmRows().Press("esc").M()
 		s.Assert(len(m.Units) == 2 && len(m.Guests) == guests+1, "there are %d members and %v", len(m.Units), m.Guests)
 	}
 }

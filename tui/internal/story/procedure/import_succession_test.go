@@ -66,21 +66,21 @@ func TestNewerList_MovesOfficeToSuccessor(t *testing.T) {
 		s := submitNewerList(t, c.rows)
 		s.WantWrapped(c.preview)
 		wantOffices(s, firstOffices)
-		wantOffices(s.Press("f4"), c.want)
+		wantOffices(s.ConfirmRows(), c.want)
 		wantOffices(s.Press("ctrl+z"), firstOffices)
 	}
 }
 
 func TestNewerList_MovesOfficeOfMissingMemberWhoIsKept(t *testing.T) {
 	s := answerAndWait(submitNewerList(t, "Gus Pike, Chairman|Ben Holt|Cy Marsh"), "keep")
-	wantOffices(s.Press("f4"), "Ben Holt: Secretary, Cy Marsh: Treasurer, Gus Pike: Chairman; Gus Pike, Ben Holt")
+	wantOffices(s.ConfirmRows(), "Ben Holt: Secretary, Cy Marsh: Treasurer, Gus Pike: Chairman; Gus Pike, Ben Holt")
 }
 
 func TestNewerList_MovesChairButNotBoardChairOrJob(t *testing.T) {
 	s := submitFirstList(t, lang.English, "annual",
 		"Ada Reed, Chair", "Ben Holt, Teacher", "Cy Marsh, Board Chair", "Gus Pike").Press("f4")
 	pasteMembers(s.Choose(text.MembersList), "Ada Reed\nBen Holt\nCy Marsh\nGus Pike, Chair\nIvy Stone, Teacher")
-	wantOffices(s.Press("f4"),
+	wantOffices(s.ConfirmRows(),
 		"Ben Holt: Teacher, Cy Marsh: Board Chair, Gus Pike: Chair, Ivy Stone: Teacher; Gus Pike")
 }
 
@@ -91,6 +91,7 @@ func TestNewerList_MayAddSecondHolder(t *testing.T) {
 		"Ivy Stone, Treasurer":                     "Treasurer",
 		"Ada Reed|Ivy Stone, Board Chair":          "Board Chair",
 	} {
-		wantOffices(submitNewerList(t, rows), strings.Replace(firstOffices, ";", ", Ivy Stone: "+office+";", 1))
+		want := strings.Replace(firstOffices, ";", ", Ivy Stone: "+office+";", 1)
+		wantOffices(submitNewerList(t, rows).ConfirmRows(), want)
 	}
 }

@@ -63,10 +63,10 @@ func TestImport_UsesCurrentMeetingState(t *testing.T) {
 	s.Pause(10 * time.Second) // keys wait no longer
 	s.Press("+", "Thanh tra Bộ").HoldCommands()
 	s.Press("ctrl+s")
-	s.RunNextHeld()                    // Import into a new meeting.
-	s.WantText(text.RosterCount, 1, 1) // The new member has not been saved yet.
+	s.RunNextHeld()          // Import into a new meeting.
+	s.Want("+ Thanh tra Bộ") // The new member has not been saved yet.
 	s.ReleaseCommands()
-	s.Press("enter")
+	s.Press("4", "enter")
 	s.WantText(text.RosterImported, 0, 1)
 	units := s.M().Units
 	s.Assert(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An",
@@ -97,7 +97,7 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 		{"from a list", nil, func(s *story.Story) {
 			s.SetRosterFile("/nhà/a.xlsx",
 				story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
-			s.Press("down", "enter", "enter", "enter", "enter", "f4", "Cụm 2")
+			s.Press("down", "enter", "enter", "enter", "1", "enter", "f4", "Cụm 2")
 		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
 		{"from last year", closedMeeting, func(s *story.Story) {
 			s.Press("f4", "f4", "f4", "17/12/2021")
@@ -152,7 +152,7 @@ func TestPreview_SwitchesWorksheet(t *testing.T) {
 	s.WantText(text.RosterWorksheets, "Năm 2020")
 	s.Press("tab")
 	s.Want("+ Thanh tra Bộ")
-	s.Press("tab", "enter")
+	s.Press("tab", "2", "enter")
 	s.Assert(len(s.M().Units) == 2 && s.M().Units[1].Name == "Báo Pháp luật", "the members are %+v", s.M().Units)
 }
 
@@ -192,11 +192,10 @@ func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
 			[]string{"3", "Vụ C", "70", "71", "1", "141"}))
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterLeftOut, "Điểm nóng")
-	s.WantText(text.RosterCount, 3, 3)
 	s.Want("chưa rõ nội dung")
 	s.Press("n")
 	s.Want("+ Vụ C", "ô F4: tổng trong danh sách là 141, nhưng cộng các cột được 71")
-	s.WantNoEvents(func() { s.Press("enter") }) // The first Enter only warns.
+	s.WantNoEvents(func() { s.Press("4", "enter") }) // The first Enter only warns.
 	s.WantText(text.RosterSure)
 	s.Press("enter")
 	s.WantMessage("Không lấy: 1 cột. Có 1 tổng không khớp.")
@@ -214,7 +213,7 @@ func TestPreview_AsksWhichColumnHasNames(t *testing.T) {
 	s.SetRosterFile("/nhà/a.xlsx", r)
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterNoUnit)
-	s.Press("1", "right", "0", "enter")
+	s.Press("1", "right", "0", "3", "enter")
 	s.Assert(len(s.M().Units) == 3 && s.M().Units[1].Name == "Alpha 1", "the members are %+v", s.M().Units)
 }
 
@@ -226,7 +225,7 @@ func TestPreview_IncludesAndExcludesRows(t *testing.T) {
 		story.Roster([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"},
 			[]string{"Sở B", "Lê B"}, []string{"Sở C", ""}, []string{"Tổng cộng", ""}, []string{"Người lập", ""},
 			[]string{"Lê Ký", ""}))
-	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "9", "enter") // A wrong number reveals the counts.
 	s.WantText(text.RosterCount, 7, 4)
 	s.Want("+ KHỐI SỞ (chỉ có tên)") // the row under the cursor
 	s.Press("+")                     // It is already included.
@@ -240,7 +239,7 @@ func TestPreview_IncludesAndExcludesRows(t *testing.T) {
 	s.WantText(text.RosterCount, 7, 4)
 	s.Press("space") // Exclude it again.
 	s.WantText(text.RosterCount, 7, 3)
-	s.Press("enter")
+	s.Press("4", "enter")
 	var names []string
 	for _, u := range s.M().Units[1:] {
 		names = append(names, u.Name)
@@ -258,8 +257,7 @@ func TestPreview_IncludesRowsWhenNoneDetected(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterEmpty)
 	s.Press("enter", "+", "down", "+")
-	s.WantText(text.RosterCount, 2, 2)
-	s.Press("enter")
+	s.Press("3", "enter")
 	s.Assert(len(s.M().Units) == 3, "the members are %+v", s.M().Units)
 }
 
@@ -272,29 +270,24 @@ func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterLeftOut, "Nhóm")
-	s.Press("enter") // The first Enter only warns.
-	s.Assert(len(s.M().Units) == 1, "the members are %+v", s.M().Units)
 	s.Press("1", "2", "6") // Each digit moves on to the next unresolved column.
 	s.Assert(len(s.Backend.Settings[roster.SettingKey]) == 0, "the headings were saved before the import")
-	s.WantText(text.RosterCount, 2, 2)
 	s.Want("+ Khoa Nội · Nguyễn Văn A · Điểm nóng 91")
-	s.Press("enter")
+	s.Press("3", "enter")
 	s.Assert(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the members are %+v",
 		s.M().Units)
 
 	s.SetRosterFile("/nhà/b.xlsx", story.Roster([]string{"Nhóm", "Cán bộ đi họp"}, []string{"Khoa Sản", "Lê C"}))
 	s.Press("ctrl+o", "enter")
-	s.WantText(text.RosterCount, 1, 1)
 	s.Want("+ Khoa Sản · Lê C")
 }
 
 func TestPreview_AsksForMemberColumn(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Nhóm", "Điểm"}, []string{"Khoa Nội", "91"}))
-	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter") // There is nothing to import yet.
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "f4") // There is nothing to import yet.
 	s.WantText(text.RosterNoUnit)
-	s.Press("1")
-	s.WantText(text.RosterCount, 1, 1)
+	s.Press("1").Want("+ Khoa Nội")
 }
 
 // wideRoster returns a list of eight members and the given number of criteria
@@ -330,7 +323,7 @@ func wideRoster(criteria, columns int) roster.Roster {
 }
 
 // However many columns a list has, the preview shows the cursor's column with
-// its meaning, the cursor's row with its problem, the counts and the keys.
+// its meaning, the cursor's row with its problem, the question and the keys.
 func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {60, 18}, {120, 36}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
@@ -339,16 +332,16 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			s.Resize(size[0], size[1])
 			s.Press("down", "enter", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
-				s.Want("Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 8 lấy", "Lấy (Enter)")
+				s.Want("Vụ "+row, "12 điểm vượt mức tối đa 10", "biểu quyết?", "Lấy (Enter)")
 				if size[1] > 18 { // a lower window shows more rows instead
-					s.Want("+ Vụ "+row, "40 ô điểm", "0 không lấy")
+					s.Want("+ Vụ "+row, "40 ô điểm")
 				}
 				s.Press("n")
 			}
 			for range 30 {
 				s.Press("right")
 			}
-			s.Want("thẩm định", "0 không lấy", "Lấy (Enter)")
+			s.Want("tiêu chí", "nội dung của cột này", "F4 Lấy")
 			s.Press("f1")
 			s.Resize(min(size[0], 80), 90) // the dialog covers the start screen
 			read := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", " ")), " ")
@@ -371,7 +364,7 @@ func TestPreview_ChangesHeaderRow(t *testing.T) {
 func TestImport_ReportsSkippedScores(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
-	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "9", "enter", "enter")
 	s.WantText(text.RosterImported, 8, 0)
 	s.Want("Không lấy: 2 ô điểm.")
 	s.Press("down")
@@ -380,7 +373,7 @@ func TestImport_ReportsSkippedScores(t *testing.T) {
 	s = story.Open(t, nil) // a new meeting
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Resize(60, 18)
-	s.Press("down", "enter", "enter", "enter", "enter", "enter", "f4", "Cụm 2", "ctrl+s")
+	s.Press("down", "enter", "enter", "enter", "8", "enter", "enter", "f4", "Cụm 2", "ctrl+s")
 	s.WantMessage("Đã lấy 8 đơn vị mới, cập nhật 0. Không lấy: 2 ô điểm.")
 	s.Show(ui.AgendaScreen)
 	s.WantNot("Không lấy: 2 ô điểm")
@@ -390,14 +383,14 @@ func TestImport_EnglishPlurals(t *testing.T) {
 	english := func(o *tui.Options) { o.Lang = lang.English }
 	s := story.Open(t, nil, english)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
-	s.Press("down", "enter", "enter", "enter", "enter", "f4", "Riverside", "ctrl+s")
+	s.Press("down", "enter", "enter", "enter", "1", "enter", "f4", "Riverside", "ctrl+s")
 	s.Want("Added 1 member, updated 0.")
 
 	s = story.Open(t, story.Created(1), english)
 	s.SetRosterFile("/nhà/a.xlsx",
 		story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"},
 			[]string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
-	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "3", "enter")
 	s.Want("Added 2 members, updated 1.")
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
@@ -425,7 +418,7 @@ func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
 	s.UseOneScreen()
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
-	s.WantText(text.StripNeedsF9)
+	s.WantText(text.VotersAsk)
 	s.WantNot("Khoa Nội", "0912345678")
 	s.Press("f9")
 	s.Want("Khoa Nội")
@@ -452,7 +445,7 @@ func TestPreview_ExcludingDoubtfulRowClearsWarning(t *testing.T) {
 	s.Want("1 dòng có thể là đơn vị")
 	s.Press("-")
 	s.WantNot("có thể là đơn vị")
-	s.Press("enter")
+	s.Press("3", "enter")
 	s.WantText(text.RosterImported, 2, 0)
 }
 
@@ -468,7 +461,7 @@ func TestPreview_ChangingEncodingKeepsChoices(t *testing.T) {
 	s.Backend.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "right", "4", "-", "ctrl+e")
 	s.WantText(text.RosterReads, "Sến", "Seán")
-	s.Press("enter")
+	s.Press("2", "enter")
 	units := s.M().Units
 	s.Assert(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the members are %+v", units)
 

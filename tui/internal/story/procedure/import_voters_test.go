@@ -75,7 +75,7 @@ func TestListPreview_KeepsSpaceForRowsInSmallWindow(t *testing.T) {
 	s := submitFirstList(t, lang.English, "annual",
 		"Ada Reed\tChair", "Ben Holt", "Cy Marsh", "Ed Lake (observer)", "Flo Wren", "Gus Pike", "Hal Moor")
 	s.Want("yes  Ada Reed", "yes  Gus Pike")
-	s.Press("right").Want("this column is")
+	s.Press("right").Want("what this column contains")
 }
 
 const listWithGuests = "Present:\nAda Reed, Chair\nBen Holt\nGuests:\nHal Moor\nIvy Stone"
@@ -113,7 +113,7 @@ func TestMemberList_KeepsNamesAddedAfterPaste(t *testing.T) {
 	s.Paste("Ada Reed, Chair\nCy Marsh, Webmaster\n")
 	s.Paste("Di Frost\n")
 	s.Type("Ed Lake")
-	wantVoters(s.Press("f4", "f4"), "Ada Reed", "Cy Marsh", "Di Frost", "Ed Lake")
+	wantVoters(s.Press("f4", "4", "f4"), "Ada Reed", "Cy Marsh", "Di Frost", "Ed Lake")
 }
 
 func TestListPreview_CountsNobodyWhoResigned(t *testing.T) {

@@ -25,6 +25,6 @@ func TestPreview_ReachesWorksheetWithoutHeadings(t *testing.T) {
 	}
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "tab")
 	s.WantText(text.RosterNoUnit)
-	s.Press("tab", "right", "1", "enter")
+	s.Press("tab", "right", "1", "4", "enter")
 	s.Assert(len(s.M().Units) == 4 && s.M().Units[1].Name == "Anand", "the members are %+v", s.M().Units)
 }

@@ -16,6 +16,14 @@ import (
 // submitFirstList opens a new meeting of the given type, and submits lines as its list of members.
 func submitFirstList(t *testing.T, l lang.Lang, key string, lines ...string) *story.Story {
 	t.Helper()
+	s := openListForm(t, l, key)
+	s.Type(strings.ReplaceAll(strings.Join(lines, "\n"), "\t", "|"))
+	return s.Press("f4")
+}
+
+// openListForm opens the form for the members of a new meeting of the given type, after any steps of prepare.
+func openListForm(t *testing.T, l lang.Lang, key string, prepare ...func(*story.Story)) *story.Story {
+	t.Helper()
 	kind, last := meeting.TemplateOf(key, meeting.TemplatesIn(l, nil, story.StartTime)), 0
 	setup := kind.For("Cụm Mây").Setup(2020, story.StartTime, func() meeting.ID {
 		last++
@@ -23,9 +31,11 @@ func submitFirstList(t *testing.T, l lang.Lang, key string, lines ...string) *st
 	})
 
 	s := story.OpenIn(t, l, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
+	for _, step := range prepare {
+		step(s)
+	}
 	s.Show(ui.AttendanceScreen).Find(s.M().Info.Settings.Substitute(l, text.MembersList.Label))
-	s.Paste(strings.Join(lines, "\n"))
-	return s.Press("f4")
+	return s
 }
 
 func TestFirstList_ProposesPeopleIfRareNamesHavePosts(t *testing.T) {

@@ -153,7 +153,9 @@ func OpenOfType(t *testing.T, l lang.Lang, key string, members ...string) *story
 	s.Press("ctrl+s")
 	if m := s.M(); len(m.Units) == 0 && !m.Info.Settings.Persons &&
 		strings.Contains(s.Screen(), text.RosterOfPeople[l]) {
-		s.Press("p", "f4") // the members remain organisations, as the type has them
+		s.Press("p").ConfirmRows() // the members remain organisations, as the type has them
+	} else if s.AsksForVoters() {
+		s.ConfirmRows()
 	}
 	return s
 }

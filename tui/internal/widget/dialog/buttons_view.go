@@ -45,7 +45,7 @@ func DrawButtons(f widget.Frame, buttons []Key) (rows []string) {
 
 // drawButton returns the button b in at most f.W cells.
 func drawButton(f widget.Frame, b Key) string {
-	key := keyLabel(b.Name)
+	key := b.Label()
 	label := " " + widget.Truncate(name.Capitalise(f.T(b.Description)), max(1, f.W-len(key)-len("[   ]")))
 	if b.Name == DefaultKey {
 		return f.Theme.Key.Reverse(true).Render("[ " + key + label + " ]")
@@ -53,10 +53,10 @@ func drawButton(f widget.Frame, b Key) string {
 	return f.Theme.Dim.Render("[ ") + f.Theme.Key.Render(key) + f.Theme.Text.Render(label) + f.Theme.Dim.Render(" ]")
 }
 
-// keyLabel returns the name of a key as a button shows it.
-func keyLabel(label string) string {
-	if letter, ok := strings.CutPrefix(label, "ctrl+"); ok {
+// Label returns the name of k as a button shows it, such as "Ctrl+Y".
+func (k Key) Label() string {
+	if letter, ok := strings.CutPrefix(k.Name, "ctrl+"); ok {
 		return "Ctrl+" + strings.ToUpper(letter)
 	}
-	return name.Capitalise(label)
+	return name.Capitalise(k.Name)
 }

@@ -98,6 +98,18 @@ func TextForLine(f widget.Frame, before string, msg tea.Msg) (string, error) {
 	return "", nil
 }
 
+// OnPaste makes fm call do for each paste, even one that the terminal sends as key presses. It returns fm.
+func (fm *Form) OnPaste(do func()) *Form {
+	fm.onPaste = do
+	return fm
+}
+
+// WatchesPastes reports whether d is a form with [Form.OnPaste].
+func WatchesPastes(d Dialog) bool {
+	form, ok := d.(*Form)
+	return ok && form.onPaste != nil
+}
+
 // checkPaste returns an error if d cannot accept the pasted content.
 func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {

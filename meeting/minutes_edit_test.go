@@ -3,7 +3,9 @@ package meeting
 import (
 	"errors"
 	"reflect"
+	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -535,5 +537,41 @@ func TestPrepared_HasMemberWhoWasTypedBeforeOpening(t *testing.T) {
 
 	if u := r.m.Prepared().Unit(typed.ID); u == nil || u.Name != "Anh" {
 		t.Errorf("the notice would go to %+v", u)
+	}
+}
+
+// recordWithEditsOfOnePassage returns a meeting in which one text was saved the given number of times.
+func recordWithEditsOfOnePassage(t testingT, edits int) *harness {
+	t.Helper()
+	r := newHarnessAt(t, "item")
+	for i := range edits {
+		r.do(writeText("t1", ItemSection("i2"), "Lần "+strconv.Itoa(i)))
+	}
+	return r
+}
+
+func TestFold_AllocatesInProportionToEditsOfOnePassage(t *testing.T) {
+	bytesPerEdit := func(edits int) uint64 {
+		r := recordWithEditsOfOnePassage(t, edits)
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		r.snapshot()
+		runtime.ReadMemStats(&after)
+		return (after.TotalAlloc - before.TotalAlloc) / uint64(edits)
+	}
+
+	if few, many := bytesPerEdit(200), bytesPerEdit(2000); many > 2*few {
+		t.Errorf("an edit takes %d bytes in a short record, and %d in a long one", few, many)
+	}
+}
+
+func TestWordingHistory_IsNotSharedWithClone(t *testing.T) {
+	r := recordWithEditsOfOnePassage(t, 3) // its list of versions has room for a fourth
+	clone := r.m.history.clone()
+	r.do(writeText("t1", ItemSection("i2"), "Bản gốc"))
+	clone.indexVersions(writeText("t1", ItemSection("i2"), "Bản sao"), 1)
+
+	if last := r.m.WordingHistory(TypedTextKey("t1"))[3]; last.Lines[0] != "Bản gốc" {
+		t.Errorf("the last version is %q", last.Lines)
 	}
 }

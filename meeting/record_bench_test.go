@@ -101,6 +101,20 @@ func BenchmarkAutosaves(b *testing.B) {
 	}
 }
 
+// BenchmarkFoldEditsOfOnePassage replays a record in which one passage was saved many times.
+// The time for each edit should be the same at both sizes.
+func BenchmarkFoldEditsOfOnePassage(b *testing.B) {
+	for _, edits := range []int{5000, 25_000} {
+		b.Run(strconv.Itoa(edits), func(b *testing.B) {
+			r := recordWithEditsOfOnePassage(b, edits)
+			for b.Loop() {
+				r.snapshot()
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*edits), "ns/edit")
+		})
+	}
+}
+
 // BenchmarkRetime checks a correction of an early time in a long record, which
 // revalidates every later event.
 func BenchmarkRetime(b *testing.B) {

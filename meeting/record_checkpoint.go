@@ -65,6 +65,9 @@ func (h history) clone() history {
 	h.edits = minutesEdits{maps.Clone(h.edits.wordings), maps.Clone(h.edits.orders), maps.Clone(h.edits.sections)}
 	h.facts = factHistory{slices.Clip(h.facts.changes), maps.Clone(h.facts.typedLines)}
 	h.versions = maps.Clone(h.versions)
+	for key, places := range h.versions {
+		h.versions[key] = slices.Clip(places)
+	}
 	return h
 }
 

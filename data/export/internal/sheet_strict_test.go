@@ -1,6 +1,7 @@
 package internal_test
 
 import (
+	"archive/zip"
 	"bytes"
 	"regexp"
 	"slices"
@@ -132,5 +133,20 @@ func TestXLSX_PropertiesHaveNamespacePrefixes(t *testing.T) {
 	})].Data
 	if bare := regexp.MustCompile(`<\w+[ >]`).Find(core); bare != nil || !bytes.Contains(core, []byte("<dc:title>")) {
 		t.Errorf("%s in %s", bare, core)
+	}
+}
+
+// ISO/IEC 29500-2, annex C, lists the ZIP versions that a package may need.
+func TestXLSX_StatesZIPVersionTwo(t *testing.T) {
+	t.Parallel()
+	var file bytes.Buffer
+	if err := sheet.WriteXLSX(&file, exporttest.SampleScores()); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, part := range exporttest.Must(zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))).File {
+		if part.ReaderVersion != 20 {
+			t.Errorf("%s needs ZIP version %d", part.Name, part.ReaderVersion)
+		}
 	}
 }

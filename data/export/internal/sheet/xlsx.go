@@ -69,7 +69,7 @@ func writeSortedZip(w io.Writer, archive []byte) error {
 	slices.SortFunc(in.File, func(a, b *zip.File) int { return cmp.Compare(a.Name, b.Name) })
 	out := zip.NewWriter(w)
 	for _, part := range in.File {
-		part.Flags, part.CreatorVersion, part.ReaderVersion = 0, 0, 0 // put the size in the header, not after the data
+		part.Flags = 0 // put the size in the header, not after the data
 		if err := out.Copy(part); err != nil {
 			return err
 		}

@@ -134,10 +134,9 @@ func TestDOCX_BallotPapersHaveEqualSize(t *testing.T) {
 				297./2-document.SheetEdge+.02)
 			rows, ballots = rows+1, ballots+len(cuts)
 		case own.Name != "":
-			// Three lines of 13 points, plus the cell margins.
+			// Three lines of 13 points. Word adds the cell margins.
 			exporttest.CheckRange(t, "height of a row, points",
-				exporttest.NumberAttr(t, own, "val")/layout.TwipsPerPoint, 3*13+4,
-				3*13*1.2+4)
+				exporttest.NumberAttr(t, own, "val")/layout.TwipsPerPoint, 3*13, 3*13*1.2)
 		}
 		if own.Name != "" && own.Attrs["hRule"] != "atLeast" {
 			t.Errorf("a row is %q so high", own.Attrs["hRule"])

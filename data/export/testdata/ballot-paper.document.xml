@@ -2,7 +2,7 @@
 <w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><w:body>
 <w:tbl><w:tblPr><w:tblStyle w:val="Frame"/><w:tblW w:w="10772" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="5386"/><w:gridCol w:w="5386"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="7852" w:hRule="atLeast"/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:bottom w:w="567" w:type="dxa"/><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Candidate</w:t></w:r></w:p>
@@ -12,7 +12,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Against</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Amelia Hart</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -20,7 +20,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Ben Okafor</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -32,7 +32,7 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/><w:bottom w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Candidate</w:t></w:r></w:p>
@@ -42,7 +42,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Against</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Amelia Hart</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -50,7 +50,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Ben Okafor</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -64,7 +64,8 @@
 </w:tc>
 </w:tr>
 <w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="7852" w:hRule="atLeast"/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:top w:w="567" w:type="dxa"/><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="TextEnd"/><w:spacing w:before="547"/></w:pPr></w:p>
+<w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Candidate</w:t></w:r></w:p>
@@ -74,7 +75,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Against</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Amelia Hart</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -82,7 +83,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Ben Okafor</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -94,7 +95,8 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:top w:w="567" w:type="dxa"/><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="TextEnd"/><w:spacing w:before="547"/></w:pPr></w:p>
+<w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">BALLOT PAPER</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Candidate</w:t></w:r></w:p>
@@ -104,7 +106,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Against</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Amelia Hart</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -112,7 +114,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="838" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="758" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Ben Okafor</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>

@@ -2,7 +2,7 @@
 <w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><w:body>
 <w:tbl><w:tblPr><w:tblStyle w:val="Frame"/><w:tblW w:w="10772" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="5386"/><w:gridCol w:w="5386"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="7852" w:hRule="atLeast"/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:bottom w:w="567" w:type="dxa"/><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -12,7 +12,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -20,7 +20,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -28,7 +28,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -40,7 +40,7 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/><w:bottom w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -50,7 +50,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -58,7 +58,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -66,7 +66,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -80,7 +80,8 @@
 </w:tc>
 </w:tr>
 <w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="7852" w:hRule="atLeast"/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:top w:w="567" w:type="dxa"/><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="TextEnd"/><w:spacing w:before="547"/></w:pPr></w:p>
+<w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -90,7 +91,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -98,7 +99,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -106,7 +107,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -118,7 +119,8 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:top w:w="567" w:type="dxa"/><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="TextEnd"/><w:spacing w:before="547"/></w:pPr></w:p>
+<w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -128,7 +130,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -136,7 +138,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -144,7 +146,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -161,7 +163,7 @@
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="Frame"/><w:tblW w:w="10772" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="5386"/><w:gridCol w:w="5386"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="7852" w:hRule="atLeast"/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:bottom w:w="567" w:type="dxa"/><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -171,7 +173,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -179,7 +181,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -187,7 +189,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -199,7 +201,7 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/><w:bottom w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:bottom w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -209,7 +211,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -217,7 +219,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -225,7 +227,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -239,7 +241,8 @@
 </w:tc>
 </w:tr>
 <w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="7852" w:hRule="atLeast"/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:top w:w="567" w:type="dxa"/><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:right w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:right w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="TextEnd"/><w:spacing w:before="547"/></w:pPr></w:p>
+<w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -249,7 +252,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -257,7 +260,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -265,7 +268,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>
@@ -277,7 +280,8 @@
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:top w:w="567" w:type="dxa"/><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="5386" w:type="dxa"/><w:tcBorders><w:top w:val="dashed" w:sz="6" w:space="0" w:color="000000"/><w:left w:val="dashed" w:sz="6" w:space="0" w:color="000000"/></w:tcBorders><w:tcMar><w:left w:w="567" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="TextEnd"/><w:spacing w:before="547"/></w:pPr></w:p>
+<w:p><w:pPr><w:pStyle w:val="Centred"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">PHIẾU BẦU</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="4819" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="2891"/><w:gridCol w:w="964"/><w:gridCol w:w="964"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Đơn vị</w:t></w:r></w:p>
@@ -287,7 +291,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableHead"/></w:pPr><w:r><w:t xml:space="preserve">Không đồng ý</w:t></w:r></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Bộ</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -295,7 +299,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật hình sự - hành chính</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
@@ -303,7 +307,7 @@
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/><w:keepNext/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="976" w:hRule="atLeast"/></w:trPr>
+<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="896" w:hRule="atLeast"/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="2891" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr><w:r><w:t xml:space="preserve">Vụ Pháp luật dân sự - kinh tế</w:t></w:r></w:p>
 </w:tc>
 <w:tc><w:tcPr><w:tcW w:w="964" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="TableText"/></w:pPr></w:p>

@@ -23,6 +23,9 @@ func (x *writer) writeBallotSheet(s document.Sheet) {
 		for i := range s.Across {
 			x.page = fullPage.BallotLayout(s, i, j)
 			x.openBallotCell(widths[i], i > 0, j > 0, i < s.Across-1, j < s.Down-1)
+			if j > 0 {
+				x.writeMarginBelowCut()
+			}
 			for _, b := range s.Paper {
 				x.writeBlock(b, false)
 			}
@@ -35,7 +38,8 @@ func (x *writer) writeBallotSheet(s document.Sheet) {
 }
 
 // openBallotCell starts the table cell for one ballot paper. The four flags say
-// which sides will be cut. Those sides get a dashed border and a margin.
+// which sides will be cut. Those sides get a dashed border, and the left and
+// right get a margin.
 func (x *writer) openBallotCell(width int, left, above, right, below bool) {
 	sides := []struct {
 		name string
@@ -49,11 +53,18 @@ func (x *writer) openBallotCell(width int, left, above, right, below bool) {
 	}
 	x.writeRaw(`</w:tcBorders><w:tcMar>`)
 	for _, s := range sides {
-		if s.cut {
+		if s.cut && (s.name == "left" || s.name == "right") {
 			x.writeRawf(`<w:%s w:w="%d" w:type="dxa"/>`, s.name, layout.MMToTwips(document.SheetEdge))
 		}
 	}
 	x.writeRaw(`</w:tcMar></w:tcPr>`)
+}
+
+// writeMarginBelowCut writes an empty paragraph as tall as the margin of a ballot paper. It cannot be a
+// margin of the cell: Word adds those to the height of the row, and some versions of LibreOffice do not.
+func (x *writer) writeMarginBelowCut() {
+	line := x.page.Typography.Style(layout.StyleEnd).LineHeight * layout.TwipsPerPoint
+	x.writeParagraph(paragraphProps{style: layout.StyleEnd, before: layout.MMToTwips(document.SheetEdge) - line})
 }
 
 // writeNamePlate writes a page to be folded into a name plate. It is a row of

@@ -29,6 +29,9 @@ func checkSignedCopy(m *meeting.Meeting, folder string) error {
 		return nil
 	}
 	content, err := os.ReadFile(filepath.Join(folder, filepath.Base(scan.File)))
+	if fault.IsUnavailable(err) {
+		return fault.Reading(scan.File, err, nil)
+	}
 	if sum := sha256.Sum256(content); err == nil && hex.EncodeToString(sum[:]) == scan.Sum {
 		return nil
 	}

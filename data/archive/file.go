@@ -71,6 +71,9 @@ func readArchiveFile(path string) (a Archive, packed bool, err error) {
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	a, packed, err = readPlainOrZip(f)
+	if fault.IsUnavailable(err) { // a file that is only online opens, and then fails
+		return Archive{}, packed, fault.Reading(path, err, nil)
+	}
 	if faultErr, ok := errors.AsType[*fault.Error](err); ok && faultErr.Path == "" {
 		faultErr.Path = path
 	}

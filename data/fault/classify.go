@@ -29,6 +29,7 @@ var classifications = []struct {
 }{
 	{matchesAny(regular.ErrFolder, regular.ErrNotFile), [...]error{ErrNotDatabase, ErrNotFile, nil}},
 	{matchesAny(berrors.ErrTimeout), [...]error{ErrInUse, nil, nil}},
+	{IsUnavailable, [...]error{nil, ErrUnavailable, nil}},
 	{matchesAny(fs.ErrNotExist), [...]error{ErrNoDatabase, ErrNoFile, nil}},
 	{matchesAny(syscall.ENAMETOOLONG), [...]error{ErrLongName, ErrNoFile, nil}},
 	{matchesAny(syscall.ENOTDIR), [...]error{ErrNoFolder, ErrNoFile, nil}}, // part of the path is a file
@@ -57,6 +58,10 @@ func isDiskFull(err error) bool {
 		return errors.Is(err, full) || strings.Contains(err.Error(), full.Error())
 	})
 }
+
+// IsUnavailable reports whether err comes from a file that another program holds, or that is only
+// online. Pass such an error to [Reading], whatever else the reader made of the file.
+func IsUnavailable(err error) bool { return matchesAny(unavailable...)(err) }
 
 // classify returns the sentinel for err during the given operation, or fallback
 // if there is none.

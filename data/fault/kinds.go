@@ -151,6 +151,12 @@ var (
 		"%s là thư mục hoặc thiết bị, không phải tệp thông thường. Hãy chọn một tệp.",
 		"%s is a folder, pipe or device, not a file. Choose a file.",
 	})
+	// ErrUnavailable means that a file may be sound, but another program holds it or
+	// it is only online.
+	ErrUnavailable = newSentinel("the file is held by another program, or only online", lang.Text{
+		"%s đang mở trong phần mềm khác hoặc chưa được tải về máy này. Hãy đóng hoặc tải tệp về rồi thử lại.",
+		"%s is open in another program, or is only online. Close it or download it, then try again.",
+	})
 	// ErrLongName means that a path exceeds the system's length limit.
 	ErrLongName = newUsageSentinel("the name is too long", lang.Text{
 		"Tên %s dài quá mức hệ thống cho phép. Hãy chọn tên ngắn hơn.",

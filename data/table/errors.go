@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"strings"
 
+	"thuky/data/fault"
 	"thuky/data/regular"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
@@ -161,6 +162,10 @@ func FileName(path string) lang.Text {
 // the user. path may be empty for an unnamed file. The result also wraps
 // ErrInput, unless the file exists but the system could not read it.
 func Unread(path string, err error) error {
+	if fault.IsUnavailable(err) {
+		return fault.Reading(path, err, nil)
+	}
+
 	file := FileName(path)
 	wrap := func(kind error, text lang.Text, args ...any) error {
 		return &lang.Error{Kind: kind, Text: text.With(args...), Cause: err}

@@ -9,14 +9,15 @@ import (
 
 	"thuky/data/fault"
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 )
 
 // ReadNotes is like [Read] for the secretary's own notes. It returns the lines as
 // she would have typed them, and no outline.
 //
-// The top-level headings get "#", the next level "##", and so on. A private line, which
-// starts with "//", is unchanged. A line with a label, such as "Present:", keeps its tabs
-// and is not joined to the line above. In a text file, only wrapped lines change.
+// The top-level headings get "#", the next level "##", and so on. A private note, which
+// starts with "//", gets a line of its own. A line with a label, such as "Present:", keeps its
+// tabs and is not joined to the line above. In a text file, only notes and wrapped lines change.
 func ReadNotes(path string) (Text, error) { return readAndConvert(path, convertNotes) }
 
 // ConvertNotes is like [ReadNotes] for pasted text, which may be Markdown.
@@ -69,7 +70,7 @@ func convertNotes(raw []byte, extension string) (Text, error) {
 
 // plainNotes converts plain text, whose markup is already that of the minutes.
 func plainNotes(text string) Text {
-	return Text{Lines: strings.Split(joinWrappedLines(text), "\n")}
+	return Text{Lines: markup.WithNotesOnOwnLines(strings.Split(joinWrappedLines(text), "\n"))}
 }
 
 // notes holds the lines that bypass the formatting of a report. Escaping or joining a
@@ -99,69 +100,105 @@ func (b *builder) setAside(line placedLine) {
 	b.notes.private = append(b.notes.private, line)
 }
 
-// takePrivateSpans sets the private lines of a paragraph aside, and returns the rest.
+// takePrivateSpans sets the private notes of a paragraph aside, and returns the rest.
 func (b *builder) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 	if !strings.Contains(markup.Text(spans), "//") {
 		return spans
 	}
-	lines, isKept := splitLines(spans), b.notes != nil
+
+	lines := splitLines(spans)
 	for i := 0; i < len(lines); i++ {
-		line := lines[i]
-		if text := plainText(line); isPrivate(text) {
+		line, text := lines[i], markup.Text(lines[i])
+		isKept := b.notes != nil && isPrivate(text)
+		if mayWrapNote(text) {
 			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0, isKept); i++ {
 				text += " " + plainText(lines[i+1])
 			}
-			b.setAside(placedLine{text: text})
+		}
+
+		public, notes := markup.CutNotes(text)
+		for _, note := range notes {
+			b.setAside(placedLine{text: name.Normalize(note)})
+		}
+		if isPrivate(text) {
 			continue
 		}
+
 		if len(rest) > 0 {
 			rest = append(rest, markup.Span{Text: "\n"})
 		}
-		rest = append(rest, line...)
+		rest = append(rest, withText(line, public)...)
 	}
 	return rest
 }
 
-// takePrivateLines sets the private lines of Markdown or plain text aside, and returns the rest.
+// withText returns text as spans. Its start, as far as it matches line, has the emphasis of line.
+func withText(line []markup.Span, text string) (spans []markup.Span) {
+	for _, span := range line {
+		rest, matches := strings.CutPrefix(text, span.Text)
+		if !matches {
+			span.Text = text
+			return append(spans, span)
+		}
+		spans, text = append(spans, span), rest
+	}
+	return spans
+}
+
+// takePrivateLines sets the private notes of Markdown or plain text aside, and returns the rest.
 func (b *builder) takePrivateLines(markdown string) string {
 	var rest strings.Builder
 	inTable := false
 	for _, line := range joinWrappedPrivateLines(markdown, b.notes != nil) {
+		line, hasBreak := strings.CutSuffix(line, "\n")
+		public, notes := markup.CutNotes(line)
+		rest.WriteString(public)
+
+		for _, note := range notes {
+			b.setAside(placedLine{rest.Len(), strings.TrimSpace(note)})
+			endsComment := strings.Contains(note, "-->")
+			if endsComment && strings.Count(rest.String(), "<!--") > strings.Count(rest.String(), "-->") {
+				rest.WriteString("-->")
+			}
+		}
+
 		if !isPrivate(line) {
-			rest.WriteString(line)
 			inTable = markup.IsTableRow(line)
+		} else if inTable {
 			continue
 		}
-		b.setAside(placedLine{rest.Len(), strings.TrimSpace(line)})
-		if strings.Contains(line, "-->") && strings.Count(rest.String(), "<!--") > strings.Count(rest.String(), "-->") {
-			rest.WriteString("-->")
-		}
-		if !inTable {
+		if hasBreak {
 			rest.WriteString("\n")
 		}
 	}
 	return rest.String()
 }
 
-// joinWrappedPrivateLines returns the lines of text, with their line breaks. A long private
-// line takes in the lines that continue it, which would otherwise be printed.
+// joinWrappedPrivateLines returns the lines of text, with their line breaks. A long line that ends
+// in a private note takes in the lines that continue it, which would otherwise be printed.
 func joinWrappedPrivateLines(text string, isKept bool) (lines []string) {
 	above, width := "", wrappingWidth(strings.Split(text, "\n"))
+	inNote := false
 	for line := range strings.Lines(text) {
 		last, words := len(lines)-1, strings.TrimSpace(line)
-		if last >= 0 && isPrivate(lines[last]) && continuesNote(above, words, width, isKept) {
-			lines[last] = strings.TrimSpace(lines[last]) + " " + strings.TrimLeft(line, " ")
+		if inNote && continuesNote(above, words, width, isKept && isPrivate(lines[last])) {
+			lines[last] = strings.TrimRight(lines[last], " \t\n") + " " + strings.TrimLeft(line, " ")
 		} else {
-			lines = append(lines, line)
+			lines, inNote = append(lines, line), mayWrapNote(words)
 		}
 		above = words
 	}
 	return lines
 }
 
+// mayWrapNote reports whether line ends in a private note that the next line could continue. A note
+// in the row of a table ends with its cell.
+func mayWrapNote(line string) bool { return isPrivate(line) || (markup.HasNote(line) && isProse(line)) }
+
 // continuesNote reports whether next may continue a line of a private note, in a text that is
-// wrapped at the given width, or at 0 if that is unknown. If the note is kept, a doubtful line
-// does, because the secretary can still print it. A report drops its notes, and must lose no text.
+// wrapped at the given width, or at 0 if that is unknown. If isKept, a doubtful line does.
+// That suits a whole line of notes, which the secretary can still print. A report drops its private
+// notes, and must lose no text.
 func continuesNote(line, next string, width int, isKept bool) bool {
 	marker, _ := markup.CutPastedMarker(next)
 	isMarked := marker != "" || markup.Scan(next).Kind != markup.Paragraph

@@ -113,6 +113,42 @@ func TestPrivateLine_IsNeverText(t *testing.T) {
 	}
 }
 
+func TestNoteAfterWords_IsPrivateInNotesAndReports(t *testing.T) {
+	const (
+		long = "The hall is booked for the spring fair. //Zebra forgot again, and\n"
+		sign = "See https://example.org/a//b"
+	)
+	word := func(body string) string { return string(fixture.DOCX(t, expand(body), "", "")) }
+	for _, c := range []struct{ extensions, content, want string }{
+		{".txt .md", "Booked. //Zebra forgot\n\nTen kites.", "Booked.\nTen kites."},
+		{".txt .md", "- Đã đặt phòng// Zebra quên\n- Có mười con diều", "- Đã đặt phòng\n- Có mười con diều"},
+		{".txt .md", long + "so did Zebra's cousin.\n\nKites.", "The hall is booked for the spring fair.\nKites."},
+		{".txt", long + "Ten kites.", "The hall is booked for the spring fair.\nTen kites."},
+		{
+			".txt .md", "| Item | Cost |\n|---|---|\n| Hall //Zebra | 20 |\n| Tea | 3 |",
+			"| Item | Cost |\n|---|---|\n| Hall | 20 |\n| Tea | 3 |",
+		},
+		{".txt .md", sign + " //Zebra", sign},
+		{".md", "Hall //Zebra\n====\n\n![](data:image/png;base64,AA//BB)Kites.", "# Hall\nKites."},
+		{".docx", word("<p>{b:Booked}{ now. /}{b:/Zebra}</p><p>{Kites.}</p>"), "**Booked** now.\nKites."},
+		{".docx", word("<tbl><tr><tc><p>{Hall //Zebra}</p></tc><tc><p>{20}</p></tc></tr></tbl>"), "| Hall | 20 |"},
+	} {
+		for extension := range strings.FieldsSeq(c.extensions) {
+			report, err := convertFileContent([]byte(c.content), extension)
+			if err != nil || strings.Join(report.Lines, "\n") != c.want || report.Dropped.Comments != 1 {
+				t.Errorf("for %q, the %s report is %+v, %v", c.want, extension, report, err)
+			}
+
+			notes, err := convertNotes([]byte(c.content), extension)
+			isUnprinted := func(line string) bool { return line == "" || isPrivate(line) }
+			public := slices.DeleteFunc(slices.Clone(notes.Lines), isUnprinted)
+			if err != nil || strings.Join(public, "\n") != c.want || !slices.ContainsFunc(notes.Lines, isPrivate) {
+				t.Errorf("for %q, the %s notes are %q, %v", c.want, extension, notes.Lines, err)
+			}
+		}
+	}
+}
+
 func TestPrivateLine_TakesNoSentenceOutOfReport(t *testing.T) {
 	const sentence = "The club holds 4,200 pounds in the bank."
 	report, err := convertFileContent([]byte("// check these figures with Bob before the meeting\n"+sentence), ".txt")

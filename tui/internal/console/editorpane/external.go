@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -32,6 +33,7 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 				return request.Error{Err: &meeting.Refusal{Why: text.ErrExternalEditor, Details: []any{err}}}
 			}
 			lines := strings.Split(strings.Trim(dialog.ConvertPasteToMarkup(edited), "\n"), "\n")
+			lines = markup.WithNotesOnOwnLines(lines, strings.Split(original, "\n")...)
 			return e.editAndSave(func() {
 				// Another machine may have changed the entry meanwhile.
 				if e.buffer.MinutesEntryAtCursor().Key == entry.Key &&

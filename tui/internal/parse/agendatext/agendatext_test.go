@@ -187,7 +187,10 @@ func FuzzAgenda(f *testing.F) {
 }
 
 func TestAppend_RefusesPrivateNote(t *testing.T) {
-	for _, line := range []string{"// rude", "  - //rude", "2. // rude", "**// rude**", "2\tRoof\t// rude"} {
+	for _, line := range []string{
+		"// rude", "  - //rude", "2. // rude", "**// rude**", "2\tRoof\t// rude",
+		"2. Roof //rude", "| 2 | Mái// rude |",
+	} {
 		d := read(t, "1. Welcome, at https://club.example")
 		err := d.Append("Apologies\n" + line)
 		if !errors.Is(err, agendatext.ErrUnusable) || strings.Contains(err.Error(), "rude") || len(d.Lines()) != 1 {

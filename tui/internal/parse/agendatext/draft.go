@@ -8,7 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	linelabel "thuky/tui/internal/parse/label"
+	"thuky/meeting/markup"
 )
 
 // A Role is the part that a line plays in the agenda.
@@ -125,13 +125,11 @@ func (d *Draft) Append(text string) error {
 	return nil
 }
 
-// hasPrivateNote reports whether line, or any of its cells, is a private note.
+// hasPrivateNote reports whether any cell of line has a private note.
 func hasPrivateNote(line string) bool {
 	endsCell := func(r rune) bool { return r == '\t' || r == '|' }
 	cells := strings.FieldsFunc(strings.ReplaceAll(line, cellBreak, "\t"), endsCell)
-	return slices.ContainsFunc(cells, func(cell string) bool {
-		return linelabel.IsPrivate(strings.TrimLeft(cell, `#*_" `))
-	})
+	return slices.ContainsFunc(cells, markup.HasNote)
 }
 
 // Lines returns every line of the text that has more than punctuation, in order.

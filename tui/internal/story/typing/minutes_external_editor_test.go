@@ -20,7 +20,7 @@ const fakeEditorVariable = "THUKY_TEST_FAKE_EDITOR"
 
 // editAsNotepad adds two list items to the file at path, with the line endings
 // of Windows. It fails the test, and so the process, if the file asks it to. The
-// file can also ask it to return at once.
+// file can also ask it to return at once, or to add a private note.
 func editAsNotepad(t *testing.T, path string) {
 	t.Helper()
 	content, err := os.ReadFile(path)
@@ -30,7 +30,11 @@ func editAsNotepad(t *testing.T, path string) {
 	if strings.Contains(string(content), "chờ") { // as if another process had taken over
 		return
 	}
-	if err := os.WriteFile(path, append(content, "- Thu 5 triệu\r\n- Chi 3\r\n"...), 0o600); err != nil {
+	added := "- Thu 5 triệu\r\n- Chi 3\r\n"
+	if strings.Contains(string(content), "riêng") {
+		added = "Mua bàn. //hỏi lại giá\r\n"
+	}
+	if err := os.WriteFile(path, append(content, added...), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if strings.Contains(string(content), "hỏng") {
@@ -109,4 +113,13 @@ func TestEditor_WaitsForExternalEditorThatReturnsAtOnce(t *testing.T) {
 	s.Press("esc")
 	wantFiles(0)
 	storytest.WantEntries(s, storytest.ReportItem, "Đã chờ xong")
+}
+
+func TestEditor_ExternalEditorKeepsNotePrivate(t *testing.T) {
+	useFakeEditor(t)
+	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) { o.ExternalEditor = true })
+	s.Press("Việc riêng", "f2", "$EDITOR", "enter")
+	s.Want("//hỏi lại giá")
+	s.WantMinutes("Mua bàn.")
+	s.Assert(!strings.Contains(storytest.RecordText(s), "hỏi lại"), "the note is in the record")
 }

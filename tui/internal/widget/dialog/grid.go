@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/markup"
 	"thuky/meeting/slice"
-	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/request"
@@ -259,7 +259,7 @@ func (g *Grid) handleEditKey(key tea.KeyPressMsg) (done bool) {
 
 // check validates the value of a cell. It refuses a private note without quoting it.
 func (g *Grid) check(row, col int, value string) error {
-	if label.HasNote(value) {
+	if markup.HasNote(value) {
 		return ErrNoPrivateNotes
 	}
 	return g.spec.Check(row, col, value)

@@ -4,7 +4,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"thuky/tui/internal/parse/label"
+	"thuky/meeting/markup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -103,7 +103,7 @@ func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right, columnWi
 			style = f.Theme.Selected
 			if g.editor != nil {
 				typed := g.editor.value()
-				if f.HidesNotes && label.HasNote(typed) {
+				if f.HidesNotes && markup.HasNote(typed) {
 					typed = hiddenNote
 				}
 				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-columnWidth+1), "") + " "

@@ -41,7 +41,9 @@ func newMirroredLaptop(t *testing.T) *mirroredLaptop {
 	l.restart()
 	l.startMeeting(l.stick)
 	l.recordAndSync("first")
-	l.wantState(meeting.CopyClear)
+	if !l.wantState(meeting.CopyClear).HasLocation {
+		t.Fatal("Check does not report that the meeting has a location")
+	}
 	return l
 }
 

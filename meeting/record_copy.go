@@ -28,7 +28,8 @@ func (s CopyState) NeedsAnswer() bool { return s >= CopyUnchecked }
 // CopyStatus is the result of comparing a meeting record with its copy on a USB
 // stick.
 type CopyStatus struct {
-	State CopyState
+	State       CopyState
+	HasLocation bool // the meeting is copied to a stick at all
 	// The other fields are set only for CopyAhead and CopyApart.
 	Other  *Meeting // the meeting as the stick has it; it must not be changed
 	Shared int      // the number of events that both records begin with

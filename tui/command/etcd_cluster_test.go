@@ -110,8 +110,8 @@ func (c *clusterConsole) catchUp(other *clusterConsole) {
 func TestCluster_RestartKeepsOwnTextAndNotes(t *testing.T) {
 	url := startCluster(t, story.Begun(5, 5))
 	there, here := newConsole(t, url), newConsole(t, url)
-	here.Press("The gutter is blocked.", "enter", "// ring the plumber", "enter")
-	there.Press("The door sticks.", "enter", "// ring the joiner", "enter")
+	here.Press("The gutter is blocked.\n// ring the plumber\n") // too quick for a paragraph to be recorded
+	there.Press("The door sticks.\n// ring the joiner\n")
 	here.wantMinuted(0, "gutter", "door")
 	here.stop()
 	there.stop()
@@ -145,8 +145,8 @@ func TestCluster_RecordsTextOfStoppedConsoles(t *testing.T) {
 			}
 			url := startCluster(t, c.bodies)
 			here, first, second := newConsole(t, url), newConsole(t, url), newConsole(t, url)
-			first.Press("The door sticks.", "enter")
-			second.Press("A tap drips.", "enter")
+			first.Press("The door sticks.\n") // too quick for the paragraph to be recorded
+			second.Press("A tap drips.\n")
 			first.stop()
 			second.stop()
 			here.Press("The gutter is blocked.", "enter", "// ring the plumber", "enter")

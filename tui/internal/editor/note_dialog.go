@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -89,6 +90,19 @@ func (d *NoteDialog) Reopener() request.Request {
 }
 
 func (d *NoteDialog) hasChanged() bool { return name.NormalizeText(d.Text()) != d.note.Recorded }
+
+// HasUnsavedParagraph reports whether the record lacks a printed line other than the cursor's.
+func (d *NoteDialog) HasUnsavedParagraph() bool {
+	recorded := strings.Split(d.note.Recorded, "\n")
+	for i, r := range d.buffer.rows {
+		line := name.Normalize(r.textToSave())
+		isFinished := i != d.buffer.cursor.row && line != "" && !r.private
+		if isFinished && !slices.Contains(recorded, line) {
+			return true
+		}
+	}
+	return false
+}
 
 // Text returns the text as it is being typed.
 func (d *NoteDialog) Text() string { return strings.Join(linesToSave(d.buffer.rows), "\n") }

@@ -131,6 +131,9 @@ func (e *Editor) updateBuffer(c *ui.Context, msg tea.Msg) (result request.Reques
 	selected, revision := e.buffer.SelectedEntries(), e.buffer.Revision() // before a cut deletes them
 	isFixed := func(e editor.EntryInfo) bool { return e.Fixed != nil }
 	cutsPart := key.String() == "ctrl+x" && slices.ContainsFunc(selected, isFixed)
+	_, isPaste := msg.(tea.PasteMsg)
+	row, hasWords := e.buffer.CursorRow(), isPaste || !e.buffer.IsOnBlankLine()
+
 	result, handled = e.buffer.Update(c.Frame, msg)
 	if !handled {
 		return result, false
@@ -148,7 +151,11 @@ func (e *Editor) updateBuffer(c *ui.Context, msg tea.Msg) (result request.Reques
 	case e.buffer.HasPrematureLabel():
 		result = ui.Remark(c.T(text.LineTooEarly))
 	}
+
 	e.finishLines(false)
+	if hasWords && e.buffer.CursorRow() != row && e.HasUnsavedText() {
+		e.hasFinishedLine = true
+	}
 	roomAwaitsLine := key.Code == tea.KeyEnter && c.RoomChoice.Scene.Kind == roomview.Directions
 	e.saveAtOnce = e.saveAtOnce || roomAwaitsLine
 	return result, true

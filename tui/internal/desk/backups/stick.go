@@ -154,18 +154,19 @@ var badges = map[meeting.CopyState]lang.Text{
 
 // Badge returns the header's warning about the copy of the watched meeting, or "" if there
 // is none. inStep is false while that copy needs the user's decision; the header must not
-// then say that everything is saved.
-func (w *StickWatch) Badge(f widget.Frame, watched string) (badge string, inStep bool) {
-	state := meeting.CopyClear
+// then say that everything is saved. withholdsText says that finished text is only a draft,
+// which the stick does not get.
+func (w *StickWatch) Badge(f widget.Frame, watched string, withholdsText bool) (badge string, inStep bool) {
+	var status meeting.CopyStatus
 	if w.id == watched {
-		state = w.status.State
+		status = w.status
 	}
-	switch label, ok := badges[state]; {
-	case state.NeedsAnswer():
+	switch label, ok := badges[status.State]; {
+	case status.State.NeedsAnswer():
 		return f.Theme.Bad.Reverse(true).Render(" " + f.T(label) + " "), false
 	case ok:
 		return f.Theme.Warn.Render(f.T(label)), true
-	case w.behindSince != nil && !w.behindSince().IsZero():
+	case withholdsText && status.HasLocation, w.behindSince != nil && !w.behindSince().IsZero():
 		return f.Theme.Warn.Render(f.T(text.StickBehindBadge)), true
 	}
 	return "", true

@@ -19,6 +19,7 @@ import (
 // recoverTypingOfPeers records the text of stopped machines, as opening the meeting would, and then
 // carries out next.
 func (a *App) recoverTypingOfPeers(next ui.AfterRecovering) tea.Cmd {
+	a.peers.typists = nil
 	isOnCluster := a.opts.LocalCopy != nil && !a.saves.IsOffline() && a.peers.id != "" && a.peers.unreachable == nil
 	if !isOnCluster || !a.ledger.M.Signing.IsZero() {
 		return a.handle(ui.WithContext(next))
@@ -42,14 +43,25 @@ func (a *App) takeDraftsOfPeers(next ui.AfterRecovering) tea.Cmd {
 	backend, id, top := a.backend, a.ledger.ID, a.dialogs.Top()
 	isUnreachable := a.opts.LocalCopy.IsUnreachable
 	hasOwn := func(key string) bool { return a.ledger.Drafts[key] != "" }
-	keys := slices.DeleteFunc(ui.MinutesDraftKeys(a.ledger.M), hasOwn)
+	keys := ui.MinutesDraftKeys(a.ledger.M)
+	free := slices.DeleteFunc(slices.Clone(keys), hasOwn)
+	sharer, sharesDrafts := a.opts.Peers.(draftSharer)
 	return a.handle(request.Await(func() tea.Msg {
-		found, errs := stored.ReadDrafts(backend, id, keys, isUnreachable)
+		found, errs := stored.ReadDrafts(backend, id, free, isUnreachable)
+		var typists []string
+		if sharesDrafts && len(found) == 0 && !slices.ContainsFunc(errs, isUnreachable) {
+			var err error
+			if typists, err = sharer.Typists(id, keys); err != nil {
+				errs = append(errs, err)
+			}
+		}
+
 		return request.Run(func() tea.Cmd {
 			if a.peers.id != id { // opening the meeting again records what was found
 				return nil
 			}
 
+			a.peers.typists = typists
 			var then request.Request = again // a further machine may have stopped
 			if len(found) == 0 {
 				then = ui.Reply{MeetingID: id, Dialog: top, Do: next}
@@ -87,5 +99,14 @@ func (a *App) recordDraftsOfPeers(drafts map[string]string, then request.Request
 
 	maps.Copy(a.ledger.Drafts, drafts)
 	a.minutes.StopEditing()
-	return a.saves.WhenIdle(a.minutes.RecoverDrafts(a.screenContext(), request.Batch{closeNote, resume, then}))
+	return a.saves.WhenIdle(a.recoverDrafts(request.Batch{closeNote, resume, then}))
+}
+
+// recoverDrafts returns the request that records the drafts of the minutes, whichever machine they
+// were typed on, and ends with then.
+func (a *App) recoverDrafts(then request.Request) request.Request {
+	sharer, sharesDrafts := a.opts.Peers.(draftSharer)
+	id := a.ledger.ID
+	isTakenOver := func(key string) bool { return sharesDrafts && sharer.HasTakenOver(id, key) }
+	return a.minutes.RecoverDrafts(a.screenContext(), isTakenOver, then)
 }

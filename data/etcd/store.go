@@ -52,6 +52,7 @@ type clusterStore struct {
 	switches       int // number of switches to another server
 	cache          cachedRecord
 	knownRevisions map[string]int64 // the last revision seen of each draft and setting
+	takenOver      map[string]bool  // the drafts, by key prefix, that are as another machine left them
 	registered     bool             // this machine answers pings
 
 	pingMu       sync.Mutex
@@ -80,7 +81,8 @@ func openCluster(url, machine string) (*clusterStore, error) {
 	}
 
 	s := &clusterStore{
-		url: url, tlsConfig: tlsConfig, machine: machine, timeout: openTimeout, knownRevisions: map[string]int64{},
+		url: url, tlsConfig: tlsConfig, machine: machine, timeout: openTimeout,
+		knownRevisions: map[string]int64{}, takenOver: map[string]bool{},
 	}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	scheme := "http://"

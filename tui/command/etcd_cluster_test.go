@@ -206,8 +206,7 @@ func TestCluster_SentenceOfSleepingConsoleIsMinutedOnce(t *testing.T) {
 	url := importMeeting(t, cluster.URL(), story.Begun(5, 5))
 	here, asleep := newConsole(t, url), newConsole(t, url)
 	asleep.Press("The roof leaks.", "enter", "The door")
-	_, err := cluster.Client().Delete(t.Context(), "thuky/1/machine/"+asleep.keeper.Machine()) // it gets no pings
-	fixture.Must(t, err)
+	asleep.sleep(cluster)
 
 	here.Press("f7", "esc")
 	here.wantMinuted(0, "The door")
@@ -216,6 +215,100 @@ func TestCluster_SentenceOfSleepingConsoleIsMinutedOnce(t *testing.T) {
 
 	asleep.Press(" sticks.", "enter", "esc")
 	here.wantMinuted(1, "The roof leaks.", "The door", "The door sticks.")
+}
+
+// sleep makes the console miss every ping, as if its computer were asleep.
+func (c *clusterConsole) sleep(cluster *etcdtest.Cluster) {
+	c.T.Helper()
+	_, err := cluster.Client().Delete(c.T.Context(), "thuky/1/machine/"+c.keeper.Machine())
+	fixture.Must(c.T, err)
+}
+
+// wantFacts checks how many decisions, actions and agenda items the meeting has gained since before.
+func (c *clusterConsole) wantFacts(before *meeting.Meeting, want int) {
+	c.T.Helper()
+	count := func(m *meeting.Meeting) int { return len(m.Decisions) + len(m.Actions) + len(m.Items) }
+	got := count(c.savedMeeting()) - count(before)
+	c.Assert(got == want, "there are %d new decisions, actions and items, want %d", got, want)
+}
+
+func TestCluster_UnfinishedLineOfSleepingConsoleStaysText(t *testing.T) {
+	for name, c := range map[string]struct {
+		asleep, awake []string
+		once          string // is minuted once in the end
+	}{
+		"decision":         {[]string{"Agreed: to pay 200"}, []string{"0 pounds."}, "to pay 200"},
+		"below text":       {[]string{"Chi ít thôi.\nKết luận: chi 200"}, []string{"0."}, "Chi ít"},
+		"below saved text": {[]string{"Chi ít thôi.", "enter", "Kết luận: trả 200"}, []string{"0."}, "trả 200"},
+		"action":           {[]string{"Action: mend 2"}, []string{"0 kites."}, "end 2"},
+		"changed":          {[]string{"Agreed: to pay 200"}, []string{"backspace", "backspace", "50."}, "to pay 2"},
+		"only Enter":       {[]string{"Agreed: to pay 200"}, nil, "to pay 200"},
+		"heading":          {[]string{"# Any oth"}, []string{"er kites"}, "Any oth"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if name != "decision" {
+				fixture.OutsideSample(t)
+			}
+			cluster := etcdtest.Start(t, 1)
+			url := importMeeting(t, cluster.URL(), story.Begun(5, 5))
+			here, asleep := newConsole(t, url), newConsole(t, url)
+			before := here.savedMeeting()
+			asleep.Press(c.asleep...)
+			asleep.sleep(cluster)
+
+			here.Press("f8", "f4")
+			here.Assert(here.savedMeeting().Finishing(), "the meeting is not closed")
+			here.wantFacts(before, 0)
+
+			asleep.Press(c.awake...).Press("enter", "esc")
+			here.wantFacts(before, 1)
+			here.wantMinuted(1, c.once)
+		})
+	}
+}
+
+func TestCluster_SpareComputerReadsUnfinishedLineOnlyIfContinued(t *testing.T) {
+	for keys, facts := range map[string]int{"\nSeen.": 0, "0 pounds.\n": 1} {
+		url := startCluster(t, story.Begun(5, 5))
+		dead := newConsole(t, url)
+		before := dead.savedMeeting()
+		dead.Press("Agreed: to pay 200")
+		dead.stop()
+
+		spare := newConsole(t, url)
+		spare.wantFacts(before, 0)
+		spare.Press(keys, "esc")
+		spare.wantFacts(before, facts)
+		spare.wantMinuted(1, "to pay 200")
+	}
+}
+
+func TestCluster_UnfinishedLineOfSpeechNoteStaysInNote(t *testing.T) {
+	fixture.OutsideSample(t)
+	queued := meeting.SpeechQueued{ID: "s1", Speaker: "Thanh tra"}
+	url := startCluster(t, append(story.Begun(5, 5), queued, meeting.SpeechBegun{Speech: "s1"}))
+	here, there := newConsole(t, url), newConsole(t, url)
+	before := here.savedMeeting()
+	there.Show(ui.SpeakersScreen).Press("ctrl+n", "Action: oil the door.", "enter", "Action: mend 2")
+	there.stop()
+
+	here.Choose(text.HandOverName)
+	here.wantFacts(before, 1)
+	note := here.savedMeeting().Speeches[0].Note
+	here.Assert(note == "Action: mend 2", "the note is %q", note)
+}
+
+func TestCluster_SigningNamesConsoleWithUnrecordedText(t *testing.T) {
+	url := startCluster(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}))
+	here, there := newConsole(t, url), newConsole(t, url)
+	warning := story.Truncate(text.OthersStillTyping.With(there.keeper.Machine())[lang.Vietnamese], 16)
+
+	there.Press("The door")
+	here.Press("f8").Want(warning)
+
+	there.Press(" sticks.", "esc")
+	here.Press("esc", "f8").WantNot(warning)
+	here.WantText(text.SignLine)
 }
 
 func TestCluster_AsksBeforeReplacingScore(t *testing.T) {

@@ -26,6 +26,7 @@ type MinutesChange struct {
 	// ends holds the unchanged entries that want leaves out. See withUnchangedEnds.
 	ends       map[meeting.SectionID]unchangedEnds
 	unfinished lineAddress // the line that has not been read for a label, if any
+	drafted    Drafted     // see Superseding
 }
 
 // A lineAddress identifies a line of an entry by its index.
@@ -127,9 +128,14 @@ func (c MinutesChange) ToMinutesEditedEvent(
 	c.want = slices.DeleteFunc(c.want, func(s paper.SectionState) bool { return isStationery(s.ID) })
 	details := c.detailLines(m, idPrefix)
 	edit, changed := paper.DiffMinutes(c.read, c.wantWithDetailsFrom(withPeopleOf(m, details)))
-	if changed && m.Head().Seq != c.seq {
-		seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
-		edit, conflicts = minutes.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
+	if m.Head().Seq != c.seq {
+		own, rest := c.cutSuperseding(m, edit.Entries)
+		if changed {
+			seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
+			edit.Entries = rest
+			edit, conflicts = minutes.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
+		}
+		edit.Entries = append(edit.Entries, own...)
 	}
 	edit.RestoresPlaces = slices.ContainsFunc(edit.Entries, func(e meeting.EntryEdit) bool {
 		wasDeleted := m.IsTypedLine(e.Key) && m.Fact(e.Key) == meeting.Fact{}

@@ -1,6 +1,8 @@
 package minutes
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
@@ -62,4 +64,13 @@ func privateNoteReminderLines(c *ui.Context) []string {
 		return nil
 	}
 	return []string{c.T(text.PrivateNotesLeft, len(notes))}
+}
+
+// typistLines returns a line that names the other computers that have text for the minutes, but have
+// not recorded it. It returns nil if there are none.
+func typistLines(c *ui.Context) []string {
+	if len(c.Typists) == 0 {
+		return nil
+	}
+	return []string{c.T(text.OthersStillTyping, strings.Join(c.Typists, ", "))}
 }

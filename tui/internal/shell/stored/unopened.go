@@ -25,7 +25,8 @@ type unopenedMeeting struct {
 // recordDrafts records the text that was being typed when the program last stopped, as opening
 // the meeting would. It waits for the disk. Text that cannot be recorded stays a draft.
 func (u *unopenedMeeting) recordDrafts() error {
-	if err := u.handle(u.editor.RecoverDrafts(u.context(), nil)); err != nil {
+	isTakenOver := func(string) bool { return false } // the start screen leaves a shared store's drafts alone
+	if err := u.handle(u.editor.RecoverDrafts(u.context(), isTakenOver, nil)); err != nil {
 		return err
 	}
 	drafts := request.Batch{ui.SaveDraft{Key: ui.MinutesDraftKey}}

@@ -1,8 +1,12 @@
 version: "2"
 linters:
   default: standard
-  enable: [errorlint, lll, misspell, nolintlint, revive, unconvert, unparam, whitespace]
+  enable: [errorlint, forbidigo, lll, misspell, nolintlint, revive, unconvert, unparam, whitespace]
   settings:
+    forbidigo:
+      forbid:
+        - pattern: '\.IsRegular$'
+          msg: use regular.IsFile, which also accepts a file in OneDrive
     lll:
       line-length: 120
       tab-width: 4

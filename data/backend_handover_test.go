@@ -29,12 +29,14 @@ func TestHandOver_LeavesOutStruckVoteButKeepsEditedFiles(t *testing.T) {
 	must(t, err)
 	edited, outdated := reports[0], reports[1]
 	writeFile(t, edited, []byte("her own"))
-	wantOnlyEditedPacked(t, be, edited, outdated)
-
-	// The same holds for a secretary who received both files.
 	received, record := filepath.Join(t.TempDir(), "a.thuky"), archive.Archive{ID: "demo", Events: events[:1]}
 	must(t, errors.Join(handover.Write(received, record, filepath.Dir(edited), t.TempDir(), nil)))
+	wantOnlyEditedPacked(t, be, edited, outdated)
+
+	// The same holds for a secretary who received both files, in a folder that she had already.
 	next := Backend{Keeper: backup.NewKeeper(newStore(t)), Out: t.TempDir()}
+	_, err = next.Export(m.AsOf(1), []string{"programme"}, []string{"md"}, func(int, int) {})
+	must(t, err)
 	_, err = next.TakeOver(received)
 	must(t, err)
 	wantOnlyEditedPacked(t, next, edited, outdated)
@@ -85,8 +87,9 @@ func wantOnlyEditedPacked(t *testing.T, be Backend, edited, outdated string) {
 	defer func() { must(t, z.Close()) }()
 	for path, want := range map[string]bool{edited: true, outdated: false} {
 		packed := slices.ContainsFunc(z.File, func(f *zip.File) bool { return f.Name == "papers/"+filepath.Base(path) })
-		if packed != want || len(readFile(t, path)) == 0 {
-			t.Errorf("%s: packed is %v", path, packed)
+		kept, _ := filepath.Glob(filepath.Join(be.Out, "*", filepath.Base(path)))
+		if packed != want || len(kept) != 1 {
+			t.Errorf("%s: packed is %v, and it is at %q", path, packed, kept)
 		}
 	}
 }

@@ -234,13 +234,7 @@ func (m *Meeting) Secrets() Secrets {
 	if !m.hasSecrets() {
 		return Secrets{}
 	}
-	return m.secretsIncluding(map[ID]bool{})
-}
-
-// secretsIncluding returns the confidential parts of m, given that the business with the IDs
-// in ids is among them. It adds to ids.
-func (m *Meeting) secretsIncluding(ids map[ID]bool) Secrets {
-	s := Secrets{m, map[ID]ID{}, ids, map[ID]bool{}, map[EntryKey]bool{}}
+	s := Secrets{m, map[ID]ID{}, map[ID]bool{}, map[ID]bool{}, map[EntryKey]bool{}}
 	s.collectConfidentialItems()
 	s.collectIDsFromClosedSessions()
 	s.collectStruckSecrets()

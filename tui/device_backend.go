@@ -119,11 +119,17 @@ func (deviceBackend) KeepSigned(*meeting.Meeting, string) (meeting.SignedCopyKep
 	return meeting.SignedCopyKept{}, errNotAllowedAtDevice
 }
 
-func (deviceBackend) MoveConfidentialExports(*meeting.Meeting) (lang.Text, error) {
+func (deviceBackend) MoveOutdatedExports(*meeting.Meeting) (lang.Text, error) {
 	return lang.Text{}, nil
 }
 
-func (deviceBackend) FindConfidentialExports(*meeting.Meeting) error { return nil }
+func (deviceBackend) MoveOutdatedBookExports(
+	*meeting.Meeting, func() ([]*meeting.Meeting, []paper.Document),
+) (lang.Text, error) {
+	return lang.Text{}, nil
+}
+
+func (deviceBackend) FindOutdatedExports(*meeting.Meeting) error { return nil }
 
 func (deviceBackend) HandOverBook([]string) (string, error) { return "", errNotAllowedAtDevice }
 

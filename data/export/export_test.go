@@ -34,3 +34,5 @@ const StaleTempAge = staleTempAge
 var JSONFileName = jsonFileName
 
 var MissingGlyphs = missingGlyphs
+
+var FilesInManifest = filesInManifest

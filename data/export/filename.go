@@ -14,6 +14,7 @@ import (
 	"thuky/data/internal/exportdir"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 )
 
 // maxNameBytes limits the length of a file name. File systems allow 255 bytes,
@@ -62,6 +63,11 @@ func MeetingFolder(m *meeting.Meeting) string {
 		name += "-" + year
 	}
 	return name + exportdir.Suffix(m)
+}
+
+// DocumentFolder returns the name of the export folder for d, a document that belongs to no single meeting.
+func DocumentFolder(d paper.Document) string {
+	return Slug(d.File + " " + strings.Join(d.Subject, " "))
 }
 
 // untitledFolder replaces a meeting title that has an empty slug.

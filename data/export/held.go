@@ -53,6 +53,7 @@ func (f *exportFolder) noteWritten(wanted, written string) {
 		return
 	}
 	f.checksums[copyOfPrefix+written] = wanted
+	f.held = append(f.held, wanted)
 	f.warn(heldWarning{wanted, written})
 }
 

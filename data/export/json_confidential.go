@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 )
 
 // ClosedSessionData describes a confidential agenda item.
@@ -30,7 +31,7 @@ var confidentialJSONFileName = lang.Text{"thuky-du-lieu-hop-kin.json", "thuky-da
 // writeConfidentialJSONFile writes all of m's data, including that of its
 // confidential items, to a file whose name marks it as confidential.
 func writeConfidentialJSONFile(to *exportFolder, m *meeting.Meeting) error {
-	return to.writeFile(confidentialJSONFileName[to.lang], func(w io.Writer) error {
+	return to.writeFile(confidentialJSONFileName[to.lang], paper.ConfidentialKind, func(w io.Writer) error {
 		return encodeJSON(w, unredactedDataOf(m))
 	})
 }

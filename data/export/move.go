@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"thuky/data/disk"
@@ -20,16 +19,17 @@ import (
 // manifest of to is saved first, so that the file counts as unedited wherever a crash leaves it.
 func (f *exportFolder) move(file string, to *exportFolder, target string) error {
 	isSafe := func() error { // Word may save the file while the rename waits for it
-		if to.has(target) || f.isEdited(file) {
+		if to.has(target) || !f.isUnedited(file) {
 			return fs.ErrExist
 		}
 		return nil
 	}
 
 	to.checksums[target] = f.checksums[file]
+	to.setContent(target, f.contentOf(file))
 	err := disk.MakeFolder(to.dir)
 	if err == nil {
-		err = to.writeManifest()
+		err = to.checksums.Write(to.dir)
 	}
 	if err == nil {
 		err = disk.RenameIf(filepath.Join(f.dir, file), filepath.Join(to.dir, target), isSafe)
@@ -80,17 +80,11 @@ func (f *exportFolder) originalName(file string) string {
 	return filepath.Base(cmp.Or(f.checksums[originalPrefix+file], f.checksums[copyOfPrefix+file], file))
 }
 
-// number returns the number that the manifest has for key, and reports whether it has one.
-func (f *exportFolder) number(key string) (uint64, bool) {
-	n, err := strconv.ParseUint(f.checksums[key], 10, 64)
-	return n, err == nil
-}
-
-func (f *exportFolder) setNumber(key string, n uint64) { f.checksums[key] = strconv.FormatUint(n, 10) }
-
 // forget removes a file from the manifest.
 func (f *exportFolder) forget(file string) {
-	prefixes := []string{"", exportdir.EventPrefix, copyOfPrefix, reprintPrefix, withheldPrefix, originalPrefix}
+	prefixes := []string{
+		"", exportdir.ContentPrefix, exportdir.EventPrefix, copyOfPrefix, reprintPrefix, originalPrefix,
+	}
 	for _, prefix := range prefixes {
 		delete(f.checksums, prefix+file)
 	}
@@ -98,7 +92,7 @@ func (f *exportFolder) forget(file string) {
 
 // removeIfEmpty removes the folder if it has only its manifest. It ignores errors.
 func (f *exportFolder) removeIfEmpty() {
-	if entries, _ := os.ReadDir(f.dir); len(entries) == 1 && entries[0].Name() == exportdir.ManifestName {
+	if entries := f.entries(); len(entries) == 1 && entries[0].Name() == exportdir.ManifestName {
 		_ = disk.Remove(filepath.Join(f.dir, exportdir.ManifestName))
 		_ = os.Remove(f.dir)
 	}

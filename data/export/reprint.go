@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -28,6 +29,13 @@ func isReprint(m *meeting.Meeting, kind string) bool {
 		"proposal",
 	}
 	return m.IsSignedWithoutText() && slices.Contains(reworded, kind)
+}
+
+// beforeSigning returns a view of m whose documents read as those that were signed, and not as reprints.
+func beforeSigning(m *meeting.Meeting) *meeting.Meeting {
+	unsigned := *m
+	unsigned.Signing, unsigned.FormalCorrections = time.Time{}, nil
+	return &unsigned
 }
 
 // writeReprint is like writeDocument, but gives d another name if the folder has it, in any

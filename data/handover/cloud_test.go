@@ -8,10 +8,9 @@ import (
 )
 
 func TestListDocuments_IncludesFilesInOneDrive(t *testing.T) {
-	names, err := contents{omitted: []string{"old.pdf"}}.listDocuments(fstest.MapFS{
+	names, err := contents{}.listDocuments(fstest.MapFS{
 		"minutes.docx":       {},
 		"signed-minutes.pdf": {Mode: fs.ModeIrregular},
-		"old.pdf":            {Mode: fs.ModeIrregular},
 		"folder.pdf":         {Mode: fs.ModeIrregular | fs.ModeDir},
 		"pipe.pdf":           {Mode: fs.ModeNamedPipe},
 		"device.pdf":         {Mode: fs.ModeDevice},

@@ -152,7 +152,7 @@ func TestUnpack_TakesChecksumsOnlyOfNewDocuments(t *testing.T) {
 	}), t.TempDir()
 	fixture.Write(t, filepath.Join(dir, "own.pdf"), []byte("her own"))
 	fixture.Must(t, Unpack(file, dir, t.TempDir()))
-	if got := string(fixture.Read(t, filepath.Join(dir, ".thuky-papers.json"))); got != `{"new.pdf":"1"}` {
+	if got := string(fixture.Read(t, filepath.Join(dir, ".thuky-papers.json"))); got != `{"new.pdf":"1"}`+"\n" {
 		t.Errorf("the manifest is %s", got)
 	}
 }

@@ -14,8 +14,8 @@ import (
 // of confidential agenda items.
 const ConfidentialKind = "confidential"
 
-// ConfidentialVotePrefix starts the file name of each document about a confidential vote.
-var ConfidentialVotePrefix = lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"}
+// confidentialVotePrefix starts the file name of each document about a confidential vote.
+var confidentialVotePrefix = lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"}
 
 // ConfidentialDocuments returns the minutes of the confidential agenda items, followed by
 // the ballot papers and tellers' reports for their votes. The file names do not
@@ -46,7 +46,7 @@ func confidentialVoteDocuments(m *meeting.Meeting) (documents []Document) {
 		documents = Ballots(only)
 	}
 	documents = append(documents, Counts(only)...)
-	prefix := prose.NewFormatter(m).LocaliseFileName(ConfidentialVotePrefix)
+	prefix := prose.NewFormatter(m).LocaliseFileName(confidentialVotePrefix)
 	for i := range documents {
 		documents[i].File = prefix + strconv.Itoa(i+1)
 	}

@@ -41,8 +41,10 @@ func findSent(m *meeting.Meeting, back file, exportFolder string) (file, error) 
 	if err != nil || named.origin == from {
 		return named, err
 	}
-	if original, found := findExported(exportFolder, from); found {
-		return original, nil
+	for _, folder := range []string{exportFolder, exportdir.Private(exportFolder, m)} { // it may be outdated
+		if original, found := findExported(folder, from); found {
+			return original, nil
+		}
 	}
 	return named, nil
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"image"
 	"image/png"
+	"os"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -239,7 +240,18 @@ func TestRead_AuthorsAndComments(t *testing.T) {
 
 func TestRead_ComparesEarlierWordingWithUneditedExport(t *testing.T) {
 	t.Parallel()
-	m, folder := newMeeting(t, "Trustees"), t.TempDir()
+	for _, suffix := range []string{"", "-private"} { // an outdated export is in the private folder
+		public := filepath.Join(t.TempDir(), "trustees")
+		fixture.Must(t, os.Mkdir(public+suffix, 0o700))
+		checkEarlierWording(t, public, public+suffix)
+	}
+}
+
+// checkEarlierWording reads a file in another wording, whose export is in folder. public is the meeting's
+// export folder.
+func checkEarlierWording(t *testing.T, public, folder string) {
+	t.Helper()
+	m := newMeeting(t, "Trustees")
 	files := exported(t, m, "draft")
 	files["docProps/custom.xml"] = strings.Replace(files["docProps/custom.xml"], "</vt:", "0</vt:", 1)
 	files[body] = strings.Replace(files[body], "held on", "convened on", 1)
@@ -247,7 +259,7 @@ func TestRead_ComparesEarlierWordingWithUneditedExport(t *testing.T) {
 	fixture.Write(t, path, content)
 	for sum, isUnedited := range map[[sha256.Size]byte]bool{sha256.Sum256(content): true, {}: false} {
 		fixture.Write(t, filepath.Join(folder, exportdir.ManifestName), fmt.Appendf(nil, `{"sent.docx":"%x"}`, sum))
-		c, err := Read(m, path, folder)
+		c, err := Read(m, path, public)
 		fixture.Must(t, err)
 		if c.Guessed == isUnedited || reflect.DeepEqual(c.Sent, c.Returned) != isUnedited {
 			t.Errorf("unedited %t: got %+v", isUnedited, c)

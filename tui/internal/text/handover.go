@@ -21,7 +21,7 @@ var (
 var (
 	ExportsMoved   = lang.Text{"Đã chuyển chỗ một số tệp xuất từ trước.", "Some earlier exports were moved."}
 	ExportsToCheck = lang.Text{
-		"Trước khi gửi, hãy xem các tệp đã xuất có phần họp kín không.",
-		"Check your exports for confidential text before you send them.",
+		"Trước khi gửi, hãy xem các tệp đã xuất có phần đã cũ hay họp kín không.",
+		"Check your exports for outdated or confidential text before you send them.",
 	}
 )

@@ -83,9 +83,7 @@ func (r *exportRun) export() {
 	}
 	format := pickOne(r.closedSessionRun, []string{"md", "html", "csv", "json", "docx"})
 	paths, err := r.backend.Export(r.m, append(documents, "programme"), []string{"md", format}, func(int, int) {})
-	if err != nil {
-		r.t.Fatal(err)
-	}
+	r.mustBeNotice(err)
 
 	r.folder = filepath.Dir(paths[0])
 	for _, path := range paths {
@@ -94,6 +92,14 @@ func (r *exportRun) export() {
 				r.t.Fatalf("the new %s has the deleted %s", path, marker)
 			}
 		}
+	}
+}
+
+// mustBeNotice fails the test unless err is nil, or only says which files were moved.
+func (r *exportRun) mustBeNotice(err error) {
+	r.t.Helper()
+	if _, isNotice := err.(interface{ Notice() bool }); err != nil && !isNotice {
+		r.t.Fatal(err)
 	}
 }
 
@@ -121,7 +127,7 @@ func (r *exportRun) change(action func()) {
 	}
 
 	before := r.contents()
-	if _, warning := r.backend.MoveConfidentialExports(r.m); warning != nil || !slices.Equal(before, r.contents()) {
+	if _, warning := r.backend.MoveOutdatedExports(r.m); warning != nil || !slices.Equal(before, r.contents()) {
 		r.t.Fatalf("a file was lost, changed or left: %v", warning)
 	}
 }
@@ -149,7 +155,9 @@ func (r *exportRun) handOver() {
 	events := slice.Map(r.m.Trail(), func(s meeting.Step) meeting.Event { return s.Event })
 	fixture.Must(r.t, r.backend.Import(story.MeetingID, events))
 	path, err := r.backend.HandOver(story.MeetingID, func(int, int) {})
-	fixture.Must(r.t, err)
+	if path == "" {
+		r.t.Fatal(err)
+	}
 
 	l := r.m.Info.Locale.Lang()
 	minutes := "papers/" + paper.FileName("minutes")[l] + ".pdf"

@@ -1,22 +1,27 @@
 package privacy_test
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"thuky/data"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
-// A folderBackend exports the minutes to a real folder, whatever is selected.
+// A folderBackend exports the minutes as Markdown to a real folder, whatever is selected.
 type folderBackend struct {
 	*story.Backend
 	files data.Backend
@@ -26,12 +31,18 @@ func (b folderBackend) Export(m *meeting.Meeting, _, _ []string, progress func(i
 	return b.files.Export(m, []string{"minutes"}, []string{"md"}, progress)
 }
 
-func (b folderBackend) MoveConfidentialExports(m *meeting.Meeting) (lang.Text, error) {
-	return b.files.MoveConfidentialExports(m)
+func (b folderBackend) MoveOutdatedExports(m *meeting.Meeting) (lang.Text, error) {
+	return b.files.MoveOutdatedExports(m)
 }
 
-func (b folderBackend) FindConfidentialExports(m *meeting.Meeting) error {
-	return b.files.FindConfidentialExports(m)
+func (b folderBackend) MoveOutdatedBookExports(
+	m *meeting.Meeting, book func() ([]*meeting.Meeting, []paper.Document),
+) (lang.Text, error) {
+	return b.files.MoveOutdatedBookExports(m, book)
+}
+
+func (b folderBackend) FindOutdatedExports(m *meeting.Meeting) error {
+	return b.files.FindOutdatedExports(m)
 }
 
 // An exportedStory is an English meeting whose minutes are in a real folder.
@@ -74,12 +85,90 @@ func TestExports_MoveWithConfidentialItemAndReturn(t *testing.T) {
 	t.Parallel()
 	s := openExported(t, storytest.ClosedSessionEvents(), 0)
 	s.hideItem()
-	s.Want("Moved 1 export with confidential text to the “…-private” folder.")
+	s.Want("Moved 1 outdated file to “…-private” (minutes.md).")
 	s.wantMinutesInFolder(false)
 
 	s.Find("public again")
-	s.Press("ctrl+y").Want("Moved 1 export back")
+	s.Press("ctrl+y").Want("Moved 1 file back")
 	s.wantMinutesInFolder(true)
+}
+
+// exportDraft exports the draft minutes, and returns their path.
+func (s exportedStory) exportDraft() string {
+	s.T.Helper()
+	paths, err := s.backend.files.Export(s.M(), []string{"draft"}, []string{"md"}, func(int, int) {})
+	fixture.Must(s.T, err)
+	return paths[0]
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+func TestExports_NextExportMovesOutdatedDraftWithoutAnotherKey(t *testing.T) {
+	t.Parallel()
+	s := openExported(t, storytest.ClosedSessionEvents(), 0)
+	s.Press("space", "Cy has a cough.", "esc", "f7", "enter", "esc")
+	draft := s.exportDraft()
+	s.Press("f7", "enter").Want("Documents exported", "Open the folder")
+	s.WantNot("Moved")
+
+	s.Press("esc", "space", "ctrl+f", "a cough.", "esc", "end", "shift+home", "backspace", "esc")
+	s.Assert(exists(draft), "typing moved the draft")
+	s.Press("f7", "enter").Want("Open the folder", "Moved 1 outdated file to “…-private” (minutes-draft.md).")
+	s.Assert(!exists(draft), "the draft is still among the files to send")
+}
+
+func TestExports_SigningMovesDraftAndKeepsFinalCopy(t *testing.T) {
+	t.Parallel()
+	s := openExported(t, append(storytest.ClosedSessionEvents(), meeting.Closed{Draft: true}), 0)
+	draft := s.exportDraft()
+	s.Choose(text.SignName).Press("ctrl+y")
+	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
+	s.Assert(!exists(draft), "the draft is still among the files to send")
+	s.wantMinutesInFolder(true)
+}
+
+func TestExports_MoveFromFoldersOfBookAndNextMeeting(t *testing.T) {
+	t.Parallel()
+	const action = "Find the float"
+	given := meeting.ActionGiven{ID: "float", By: "Ada", Text: action}
+	s := openExported(t, append(storytest.ClosedSessionEvents(), given, meeting.Closed{Draft: true}), 0)
+	bodies, err := fixture.NextMeeting(s.M(), s.Backend.NewID)
+	fixture.Must(t, err)
+	next := &meeting.Meeting{}
+	for _, b := range bodies {
+		at := s.Now().Add(time.Hour)
+		e, err := next.Decide(b, at, at, meeting.SecretarySeat)
+		fixture.Must(t, errors.Join(err, next.Apply(e)))
+		s.Backend.Records["next"] = append(s.Backend.Records["next"], e)
+	}
+	s.Backend.Order = append(s.Backend.Order, "next")
+	s.start()
+
+	paths, err := s.backend.files.Export(next, []string{"follow-ups"}, []string{"md"}, func(int, int) {})
+	fixture.Must(t, err)
+	tables := minutebook.NewShelf(s.Backend).Find(story.MeetingID).Book.Tables()
+	more, err := s.backend.files.ExportDocument(tables, []string{"md"})
+	fixture.Must(t, err)
+	paths = append(paths, more...)
+	wantInFolders := func(want bool) {
+		t.Helper()
+		for _, path := range paths {
+			content, _ := os.ReadFile(path)
+			s.Assert(strings.Contains(string(content), action) == want, "%s has the action: %t", path, !want)
+		}
+	}
+	wantInFolders(true)
+
+	s.SelectItem(4).Find("closed session")
+	s.Fill("Staffing", "Noted")
+	wantInFolders(false)
+
+	s.Find("public again")
+	s.Press("ctrl+y")
+	wantInFolders(true)
 }
 
 func TestExports_OwnFilesAreNamedInFooterAndByNextExport(t *testing.T) {
@@ -133,7 +222,7 @@ func TestExports_MoveWithTextThatIsCopiedAndThenDeleted(t *testing.T) {
 func TestExports_OpeningOnlyNamesThem(t *testing.T) {
 	t.Parallel()
 	s := openExported(t, storytest.AfterClosedSession(), 3)
-	s.Want("Still with confidential text: minutes.md.")
+	s.Want("Outdated: minutes.md.")
 	s.wantMinutesInFolder(true)
 }
 

@@ -3,12 +3,15 @@ package export_test
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"thuky/data/demo"
@@ -18,6 +21,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/minutes"
 )
 
@@ -28,7 +32,8 @@ type complaint struct {
 	t        *testing.T
 	m        *meeting.Meeting
 	dir      string
-	warnings []string // of the last export
+	warnings []string      // of the last export
+	delay    time.Duration // is added to the time of the next event
 }
 
 func newComplaint(t *testing.T) *complaint {
@@ -60,7 +65,8 @@ func newComplaintIn(t *testing.T, l lang.Lang, heading string) *complaint {
 func (c *complaint) record(bodies ...meeting.Body) {
 	c.t.Helper()
 	for _, b := range bodies {
-		at := c.m.Head().At.Add(time.Hour)
+		at := c.m.Head().At.Add(time.Hour + c.delay)
+		c.delay = 0
 		e, err := c.m.Decide(b, at, at, meeting.SecretarySeat)
 		fixture.Must(c.t, err)
 		fixture.Must(c.t, c.m.Apply(e))
@@ -94,9 +100,9 @@ func (c *complaint) export(documents, formats string) []string {
 	return paths
 }
 
-// move calls MoveConfidential, and returns all that it says.
+// move calls MoveOutdated, and returns all that it says.
 func (c *complaint) move() string {
-	moved, warning := export.MoveConfidential(c.m, c.dir)
+	moved, warning := export.MoveOutdated(c.m, c.dir)
 	if warning != nil {
 		return warning.Error() + " " + moved[lang.English]
 	}
@@ -104,7 +110,7 @@ func (c *complaint) move() string {
 }
 
 func (c *complaint) public() string  { return filepath.Join(c.dir, export.MeetingFolder(c.m)) }
-func (c *complaint) private() string { return c.public() + "-private" }
+func (c *complaint) private() string { return exportdir.Private(c.public(), c.m) }
 
 // files returns the contents of the visible files in a folder, by name.
 func (c *complaint) files(folder string) map[string][]byte {
@@ -134,7 +140,153 @@ func (c *complaint) wantSaid(said string, parts ...string) {
 	}
 }
 
-func TestMoveConfidential_MovesNoticeWithUnrecordedAnswer(t *testing.T) {
+func TestMeeting_MovesDraftWithRemovedWords(t *testing.T) {
+	t.Parallel()
+	for l, said := range map[lang.Lang]string{
+		lang.English:    "Moved 2 outdated files to “…-private” (minutes-draft.docx, minutes-draft.md).",
+		lang.Vietnamese: "Moved 2 outdated files to “…-noi-bo” (bien-ban-hoi-nghi-du-thao.docx, ",
+	} {
+		c := newComplaintIn(t, l, "Complaint")
+		c.export("draft", "docx md")
+		drafts := c.files(c.public())
+		c.export("follow-ups", "md")
+
+		c.typeUnder("complaint", "t1", "A matter arose.")
+		c.export("minutes", "md")
+		c.wantSaid(strings.Join(c.warnings, " "), said)
+		c.wantFiles(c.public(), (lang.Text{
+			"bien-ban-hoi-nghi.md theo-doi-y-kien-chi-dao.md", "action-list.md minutes.md",
+		})[l])
+		if !maps.EqualFunc(drafts, c.files(c.private()), bytes.Equal) {
+			t.Error("the drafts are not in the private folder as they were")
+		}
+	}
+}
+
+func TestMeeting_UnchangedMeetingMovesNothing(t *testing.T) {
+	t.Parallel()
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		events, err := demo.Conference(l).Finished()
+		fixture.Must(t, err)
+		c := &complaint{t: t, dir: t.TempDir()}
+		for _, documents := range []string{strings.Join(export.Papers(), " "), "minutes count"} {
+			c.m, err = meeting.Fold(events)
+			fixture.Must(t, err)
+			c.export(documents, "md json")
+		}
+
+		if _, err := os.Stat(c.private()); err == nil || c.warnings != nil || len(c.files(c.public())) < 15 {
+			t.Errorf("the export says %q, and the private folder has %d files", c.warnings, len(c.files(c.private())))
+		}
+	}
+}
+
+// restoreAndHide returns to the state of an earlier backup, and makes the complaint confidential. The
+// record then has the given number of events.
+func (c *complaint) restoreAndHide(backup, events uint64) {
+	c.m = c.m.AsOf(backup)
+	c.setConfidential("complaint", true)
+	for c.m.Head().Seq < events {
+		c.typeUnder("kites", "t3", fmt.Sprint(c.m.Head().Seq, " kites flew."))
+	}
+}
+
+func TestMoveOutdated_MovesExportFromBeforeRestoredBackup(t *testing.T) {
+	t.Parallel()
+	for _, isEarlierRelease := range []bool{false, true} {
+		for events := range uint64(3) { // fewer than at the export, as many, and more
+			c := newComplaint(t)
+			backup := c.m.Head().Seq
+			c.typeUnder("kites", "t2", "The hall was cold.")
+			c.typeUnder("kites", "t2", "The tea was late.")
+			c.export("draft", "md")
+			if isEarlierRelease {
+				c.useEarlierManifest()
+			}
+
+			c.delay = 24 * time.Hour
+			c.restoreAndHide(backup, backup+1+events)
+			c.move()
+			c.wantFiles(c.public(), "")
+			c.wantFiles(c.private(), "minutes-draft.md")
+		}
+	}
+}
+
+// useEarlierManifest gives the files of the public folder an event in place of their content, and the
+// time that they would have if they had just been exported.
+func (c *complaint) useEarlierManifest() {
+	c.t.Helper()
+	manifest := exportdir.ReadManifest(c.public())
+	for file := range c.files(c.public()) {
+		delete(manifest, exportdir.ContentPrefix+file)
+		manifest[exportdir.EventPrefix+file] = fmt.Sprint(c.m.Head().Seq)
+		fixture.Must(c.t, os.Chtimes(filepath.Join(c.public(), file), time.Time{}, c.m.Head().At.Add(time.Minute)))
+	}
+	fixture.Must(c.t, manifest.Write(c.public()))
+}
+
+func TestMoveOutdated_JudgesFilesOfEarlierRelease(t *testing.T) {
+	t.Parallel()
+	c := newComplaint(t)
+	c.export("draft follow-ups invitation signin", "md csv json")
+	c.useEarlierManifest()
+	if said := c.move(); said != "" {
+		t.Errorf("with no change: %s", said)
+	}
+
+	c.useEarlierManifest()
+	c.typeUnder("complaint", "t1", "A matter arose.")
+	c.move()
+	c.wantFiles(c.private(), "minutes-draft.md thuky-data.json")
+}
+
+func TestMeeting_KeepsOriginalOfMinutesSignedWithoutText(t *testing.T) {
+	t.Parallel()
+	for _, isEarlierRelease := range []bool{false, true} {
+		c := newComplaint(t)
+		c.record(meeting.Closed{Draft: true})
+		c.export("minutes draft", "md")
+		if isEarlierRelease {
+			c.useEarlierManifest()
+		}
+
+		c.record(meeting.MinutesSigned{})
+		c.export("minutes", "md")
+		c.export("programme", "md")
+		c.wantFiles(c.public(), "agenda.md minutes-reprint.md minutes.md")
+	}
+}
+
+func TestFilesInManifest_IncludesFilesInOneDrive(t *testing.T) {
+	t.Parallel()
+	entries, err := fstest.MapFS{
+		"minutes.docx": {}, "online.pdf": {Mode: fs.ModeIrregular}, "own.pdf": {Mode: fs.ModeIrregular},
+		"folder.pdf": {Mode: fs.ModeIrregular | fs.ModeDir}, "pipe.pdf": {Mode: fs.ModeNamedPipe},
+	}.ReadDir(".")
+	manifest := exportdir.Manifest{"minutes.docx": "1", "online.pdf": "2", "folder.pdf": "3", "pipe.pdf": "4"}
+
+	got, want := export.FilesInManifest(entries, manifest), []string{"minutes.docx", "online.pdf"}
+	if err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %q, %v; want %q", got, err, want)
+	}
+}
+
+func TestDocument_MovesItsOutdatedFormats(t *testing.T) {
+	t.Parallel()
+	c := &complaint{t: t, dir: filepath.Join(t.TempDir(), "book")}
+	for format, text := range map[string]string{"md": accusation, "html": "Nothing is open."} {
+		d := paper.Document{File: "book", Lang: lang.English, Body: []document.Block{document.Text(text)}}
+		_, err := export.Office{}.Document(d, c.dir, []string{format})
+		fixture.Must(t, err)
+		c.wantFiles(c.dir, "book."+format)
+	}
+	if len(c.files(c.dir+"-private")) != 1 {
+		t.Error("the first file is lost")
+	}
+}
+
+func TestMoveOutdated_KeepsNoticeWithUnrecordedAnswerUntilItChanges(t *testing.T) {
 	t.Parallel()
 	c := newComplaintIn(t, lang.Vietnamese, "Kết luận")
 	c.record(meeting.ActionStruck{Action: "a1"}, meeting.DecisionMade{ID: "d", Text: "Mua diều"})
@@ -144,20 +296,23 @@ func TestMoveConfidential_MovesNoticeWithUnrecordedAnswer(t *testing.T) {
 	c.wantSaid(string(fixture.Read(t, notice)), accusation)
 
 	c.m = stored
+	c.move()
+	c.wantFiles(c.public(), filepath.Base(notice))
+
 	c.setConfidential("complaint", true)
 	c.move()
 	c.wantFiles(c.public(), "")
 }
 
-func TestMoveConfidential_MovesOnlyFilesWithTextAndReturnsThem(t *testing.T) {
+func TestMoveOutdated_MovesOnlyChangedFilesAndReturnsThem(t *testing.T) {
 	t.Parallel()
 	c := newComplaint(t)
-	c.export("draft follow-ups programme signin invitation", "docx csv json")
+	c.export("draft follow-ups programme signin invitation", "docx csv")
 	before := c.files(c.public())
 
 	c.setConfidential("complaint", true)
-	c.wantSaid(c.move(), "Moved 4 exports", "-private")
-	c.wantFiles(c.private(), "action-list.csv action-list.docx minutes-draft.docx thuky-data.json")
+	c.wantSaid(c.move(), "Moved 3 outdated files", "-private")
+	c.wantFiles(c.private(), "action-list.csv action-list.docx minutes-draft.docx")
 	after := c.files(c.public())
 	maps.Copy(after, c.files(c.private()))
 	if !maps.EqualFunc(before, after, bytes.Equal) {
@@ -165,26 +320,13 @@ func TestMoveConfidential_MovesOnlyFilesWithTextAndReturnsThem(t *testing.T) {
 	}
 
 	c.setConfidential("complaint", false)
-	c.wantSaid(c.move(), "Moved 4 exports back")
+	c.wantSaid(c.move(), "Moved 3 files back")
 	if _, err := os.Stat(c.private()); err == nil || !maps.EqualFunc(before, c.files(c.public()), bytes.Equal) {
 		t.Error("the folders are not as they were")
 	}
 }
 
-func TestMoveConfidential_LeavesCorrectedFileIfOtherItemIsHidden(t *testing.T) {
-	t.Parallel()
-	c := newComplaint(t)
-	c.export("draft", "md")
-	c.typeUnder("complaint", "t1", "Cy was thanked for counting the float.")
-	c.setConfidential("kites", true)
-	c.typeUnder("kites", "t2", "The float was discussed again.")
-
-	if said := c.move(); said != "" {
-		t.Error(said)
-	}
-}
-
-func TestMoveConfidential_FindsTextThatHasChangedSince(t *testing.T) {
+func TestMoveOutdated_FindsTextThatHasChangedSince(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*complaint){
 		"reworded": func(c *complaint) {
@@ -211,7 +353,7 @@ func TestMoveConfidential_FindsTextThatHasChangedSince(t *testing.T) {
 	}
 }
 
-func TestMoveConfidential_DoesNotReturnFileWithTextDeletedInPrivate(t *testing.T) {
+func TestMoveOutdated_DoesNotReturnFileWithTextDeletedInPrivate(t *testing.T) {
 	t.Parallel()
 	c := newComplaint(t)
 	c.export("draft follow-ups", "md")
@@ -225,29 +367,36 @@ func TestMoveConfidential_DoesNotReturnFileWithTextDeletedInPrivate(t *testing.T
 	c.wantFiles(c.public(), "action-list.md")
 }
 
-func TestMoveConfidential_ReplacesNoFileInEitherFolder(t *testing.T) {
+func TestMoveOutdated_ReplacesNoFileInEitherFolder(t *testing.T) {
 	t.Parallel()
 	c := newComplaint(t)
-	c.typeUnder("kites", "t2", "Two kites were lost.")
 	c.export("draft", "md")
+	older := c.files(c.public())
 	c.setConfidential("complaint", true)
-	c.export("draft", "md")
-	newer := c.files(c.public())
-
-	c.setConfidential("complaint", false)
 	c.move()
+	c.export("draft", "md")
+
 	c.setConfidential("kites", true)
 	c.move()
 	c.wantFiles(c.private(), "minutes-draft-2.md minutes-draft.md")
 
 	c.setConfidential("kites", false)
+	c.setConfidential("complaint", false)
 	c.move()
-	if !maps.EqualFunc(newer, c.files(c.public()), bytes.Equal) {
-		t.Error("the newer draft has not returned")
+	if !maps.EqualFunc(older, c.files(c.public()), bytes.Equal) {
+		t.Error("the older draft has not returned")
+	}
+
+	own := filepath.Join(c.public(), "minutes-draft.md")
+	fixture.Write(t, own, []byte("Her own"))
+	c.setConfidential("complaint", true)
+	c.move()
+	if string(fixture.Read(t, own)) != "Her own" {
+		t.Error("her file was replaced")
 	}
 }
 
-func TestMoveConfidential_NamesOwnFilesUntilNextExport(t *testing.T) {
+func TestMoveOutdated_NamesOwnFilesUntilNextExport(t *testing.T) {
 	t.Parallel()
 	c := newComplaint(t)
 	c.export("draft", "md html")
@@ -268,20 +417,20 @@ func TestMoveConfidential_NamesOwnFilesUntilNextExport(t *testing.T) {
 	}
 }
 
-func TestMoveConfidential_NamesFileThatCannotBeMoved(t *testing.T) {
+func TestMoveOutdated_NamesFileThatCannotBeMoved(t *testing.T) {
 	t.Parallel()
 	c := newComplaint(t)
 	c.export("draft", "md")
 	fixture.Write(t, c.private(), nil) // a file has the name of the folder
 
 	c.setConfidential("complaint", true)
-	c.wantSaid(c.move(), "Still with confidential text: minutes-draft.md")
+	c.wantSaid(c.move(), "Outdated, and could not be moved: minutes-draft.md")
 	fixture.Must(t, os.Remove(c.private()))
 	c.export("programme", "md")
 	c.wantFiles(c.public(), "agenda.md")
 }
 
-func TestMoveConfidential_MovesFileWithSecretOfEarlierMeeting(t *testing.T) {
+func TestMoveOutdated_MovesFileWithSecretOfEarlierMeeting(t *testing.T) {
 	t.Parallel()
 	c := newComplaint(t)
 	c.export("programme signin", "md")
@@ -332,8 +481,8 @@ func TestMeeting_MovesFilesOfEarlierProgram(t *testing.T) {
 	}
 	fixture.Must(t, os.RemoveAll(c.private()))
 
-	c.typeUnder("kites", "t2", "Two kites were lost.")
+	c.typeUnder("complaint", "t1", accusation, "He denied it.")
 	c.export("programme", "md")
 	c.wantFiles(c.public(), "agenda.md minutes.md")
-	c.wantSaid(strings.Join(c.warnings, " "), "Moved 2 exports")
+	c.wantSaid(strings.Join(c.warnings, " "), "Moved 2 outdated files")
 }

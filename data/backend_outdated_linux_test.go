@@ -60,7 +60,7 @@ func exportAndMove(args []string) error {
 	fmt.Println("exported")
 
 	for _, m := range states[1:] {
-		_, warning := be.MoveConfidentialExports(m)
+		_, warning := be.MoveOutdatedExports(m)
 		err = errors.Join(err, warning)
 	}
 	return err
@@ -88,7 +88,7 @@ func traceMoves(t *testing.T, root string) []powercut.Call {
 }
 
 // The program is killed, or the power fails, after any system call that moves the files.
-func TestMoveConfidentialExports_SurvivesPowerCutAtEachStep(t *testing.T) {
+func TestMoveOutdatedExports_SurvivesPowerCutAtEachStep(t *testing.T) {
 	t.Parallel()
 	states, err := hiddenAndRestored()
 	must(t, err)
@@ -128,7 +128,7 @@ func checkRecovery(t *testing.T, files, exported map[string][]byte, hidden, rest
 		t.Fatalf("a file is lost or damaged: %q", slices.Sorted(maps.Keys(files)))
 	}
 
-	public, warning := be.meetingFolder(hidden), fmt.Sprint(be.FindConfidentialExports(hidden))
+	public, warning := be.meetingFolder(hidden), fmt.Sprint(be.FindOutdatedExports(hidden))
 	for name, content := range markdownIn(t, public) {
 		if bytes.Contains(content, []byte("float")) != strings.Contains(warning, name) {
 			t.Errorf("the warning is wrong about %s: %s", name, warning)
@@ -136,7 +136,7 @@ func checkRecovery(t *testing.T, files, exported map[string][]byte, hidden, rest
 	}
 
 	for i, m := range []*meeting.Meeting{hidden, restored} {
-		_, warning := be.MoveConfidentialExports(m)
+		_, warning := be.MoveOutdatedExports(m)
 		if got := markdownIn(t, public); warning != nil || len(got) != []int{1, 3}[i] {
 			t.Errorf("move %d leaves %q: %v", i+1, slices.Sorted(maps.Keys(got)), warning)
 		}

@@ -35,7 +35,8 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 			return "", err
 		}
 
-		records, path = append(records, archive.Archive{ID: id, Events: events}), be.bookPath(v.Meeting.Info)
+		records = append(records, archive.Archive{ID: id, Events: events})
+		path = be.bookPath(v.Meeting.Info, "", handover.Extension)
 		if scan := v.Meeting.SignedCopy.File; scan != "" {
 			folder := be.meetingFolder(v.Meeting)
 			scans[id] = filepath.Join(folder, filepath.Base(scan))
@@ -58,17 +59,18 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 	return path, errors.Join(skipped, scanErr)
 }
 
-// bookPath returns an unused path for the book of the organisation in info. An earlier
-// file is never replaced, because it may have a meeting that was deleted since.
-func (be Backend) bookPath(info meeting.Info) string {
+// bookPath returns an unused path for the book of the organisation in info, whose name ends with
+// suffix and extension. An earlier file is never replaced, because it may have a meeting that was
+// deleted since.
+func (be Backend) bookPath(info meeting.Info, suffix, extension string) string {
 	title := lang.Text{"sổ biên bản ", "minute book "}.In(info.Locale.Lang()) + info.Organisation
-	stem := filepath.Join(be.ExportFolder(), export.Slug(title))
-	path := stem + handover.Extension
+	stem := filepath.Join(be.ExportFolder(), export.Slug(title)+suffix)
+	path := stem + extension
 	for n := 2; ; n++ {
 		if _, err := os.Lstat(path); err != nil {
 			return path
 		}
-		path = fmt.Sprintf("%s-%d%s", stem, n, handover.Extension)
+		path = fmt.Sprintf("%s-%d%s", stem, n, extension)
 	}
 }
 

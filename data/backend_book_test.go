@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +19,8 @@ import (
 	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func newBookBackend(t *testing.T) Backend {
@@ -80,6 +84,30 @@ func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
 	}
 	if _, err := archive.ReadFile(file); !errors.Is(err, fault.ErrNotArchive) {
 		t.Errorf("the reader of one meeting returned %v", err)
+	}
+}
+
+func TestHandOverDocuments_PacksNoRecordOrEarlierFile(t *testing.T) {
+	t.Parallel()
+	events, err := demo.Conference(lang.English).Finished()
+	must(t, err)
+	m, err := meeting.Fold(events)
+	must(t, err)
+	be, scan := newBookBackend(t), filepath.Join(t.TempDir(), "scan.pdf")
+	writeFile(t, scan, []byte("signed"))
+	m.SignedCopy, err = be.KeepSigned(m, scan)
+	must(t, err)
+	writeFile(t, filepath.Join(be.meetingFolder(m), "minutes-edited.docx"), []byte("words that she deleted"))
+
+	agenda := func(*meeting.Meeting) []string { return []string{"programme"} }
+	tables := paper.Document{File: "book", Lang: lang.English, Body: []document.Block{document.Text("No actions.")}}
+	file, err := be.HandOverDocuments([]*meeting.Meeting{m}, agenda, tables, func(int, int) {})
+	must(t, err)
+
+	folder := filepath.Base(be.meetingFolder(m)) + "/"
+	want := []string{folder + "agenda.docx", folder + "agenda.pdf", folder + m.SignedCopy.File, "book/book.docx"}
+	if got := slices.Sorted(maps.Keys(fixture.Unzip(t, readFile(t, file)))); !slices.Equal(got, want) {
+		t.Errorf("%s has %q, want %q", file, got, want)
 	}
 }
 

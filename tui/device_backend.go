@@ -133,6 +133,12 @@ func (deviceBackend) FindOutdatedExports(*meeting.Meeting) error { return nil }
 
 func (deviceBackend) HandOverBook([]string) (string, error) { return "", errNotAllowedAtDevice }
 
+func (deviceBackend) HandOverDocuments(
+	[]*meeting.Meeting, func(*meeting.Meeting) []string, paper.Document, func(done, all int),
+) (string, error) {
+	return "", errNotAllowedAtDevice
+}
+
 func (deviceBackend) TakeOverBook(string) ([]meeting.ImportedCopy, error) {
 	return nil, errNotAllowedAtDevice
 }

@@ -28,6 +28,16 @@ func (l *Library) Dependants(m *meeting.Meeting) (later []*meeting.Meeting, tabl
 	return nil, nil
 }
 
+// Current returns a copy of each record of b, with any revision that it lacks. It counts a forked record once.
+func (b *Book) Current() (records []*meeting.Meeting) {
+	for _, m := range b.Meetings {
+		if !m.superseded {
+			records = append(records, m.revised())
+		}
+	}
+	return records
+}
+
 // revised returns a copy of the record of m, with any revision that it lacks.
 func (m *Meeting) revised() *meeting.Meeting {
 	if m.IsBehind() {

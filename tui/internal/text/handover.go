@@ -25,3 +25,15 @@ var (
 		"Check your exports for outdated or confidential text before you send them.",
 	}
 )
+
+// Texts for handing over only the documents of a minute book.
+var (
+	BookDocumentsHow = lang.Text{
+		"Tệp chỉ có văn bản công khai, mở được mà không cần thuky. Tệp không có các bản bạn đã sửa tay.",
+		"This file has only the public documents, and opens without thuky. It has no files that you edited by hand.",
+	}
+	BookAwaitsAnswer = lang.Text{
+		"“%s” còn câu hỏi chưa trả lời. Hãy mở cuộc họp đó, nhấn F7 để trả lời, rồi bàn giao lại.",
+		"“%s” has a question for you. Open that meeting, press F7 to answer, and then hand over again.",
+	}
+)

@@ -271,6 +271,25 @@ func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
 	c.wantCarried(1, "clocks")
 }
 
+func TestBook_HandsOverOnlyPublicDocuments(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.concealStaff()
+	c.home()
+	c.Press("f7", "hand over", "enter").Want("deleted or replaced", "documents only")
+	c.Press("enter", "f4").Want("deleted or replaced")
+	c.Press("f7").Want("only the public documents")
+	c.Assert(len(c.Backend.Handovers) == 0, "the records were handed over")
+
+	var files []string
+	for _, d := range c.Backend.HandedDocuments {
+		files = append(files, d.File)
+	}
+	c.Assert(slices.Contains(files, "minutes") && slices.Contains(files, "agenda"), "the documents are %q", files)
+	all := fmt.Sprint(c.Backend.HandedDocuments)
+	c.Assert(strings.Contains(all, "It leaks.") && !strings.Contains(all, "caretaker"), "the documents say %s", all)
+}
+
 func TestBook_OneFileHandsOverEveryMeeting(t *testing.T) {
 	c := newClub(t)
 	c.scheduleNext()

@@ -1,0 +1,67 @@
+package data
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+
+	"thuky/data/disk"
+	"thuky/data/export"
+	"thuky/data/fault"
+	"thuky/data/handover"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+)
+
+var documentsFileSuffix = lang.Text{"-van-ban", "-documents"}
+
+// HandOverDocuments packs only the public documents of a book into one ZIP file, and returns its path. The
+// file has the book's tables, and a folder for each meeting with the types of document that kinds returns and
+// any scan of its signed minutes. meetings must not be empty.
+//
+// It exports every document afresh, and leaves the export folders alone. If it returns both a path and an
+// error, the error is a warning.
+func (be Backend) HandOverDocuments(
+	meetings []*meeting.Meeting, kinds func(*meeting.Meeting) []string, tables paper.Document,
+	progress func(done, all int),
+) (path string, err error) {
+	if err := disk.MakeFolder(be.ExportFolder()); err != nil {
+		return "", fault.MakingFolder(be.ExportFolder(), err)
+	}
+	fresh := be
+	if fresh.Out, err = os.MkdirTemp("", "thuky-documents-"); err != nil {
+		return "", fault.MakingFolder(os.TempDir(), err)
+	}
+	defer func() { _ = disk.RemoveAll(fresh.Out) }() // it has only public documents
+
+	var problems []error
+	isKnown := map[string]bool{} // every meeting repeats a warning about the logo
+	note := func(_ []string, err error) {
+		if err != nil && !isKnown[err.Error()] {
+			problems, isKnown[err.Error()] = append(problems, err), true
+		}
+	}
+
+	scans := map[string]string{}
+	note(fresh.ExportDocument(tables, []string{"docx", "xlsx"}))
+	for i, m := range meetings {
+		progress(i, len(meetings))
+		note(fresh.Export(m, kinds(m), []string{"docx", "pdf"}, func(int, int) {}))
+		if m.SignedCopy.File != "" {
+			folder, scan := be.meetingFolder(m), filepath.Base(m.SignedCopy.File)
+			scans[filepath.Base(fresh.meetingFolder(m))+"/"+scan] = filepath.Join(folder, scan)
+			note(nil, checkSignedCopy(m, folder))
+		}
+	}
+	if failure, hasFailed := errors.AsType[*export.FileError](errors.Join(problems...)); hasFailed {
+		return "", failure
+	}
+
+	path = be.bookPath(meetings[len(meetings)-1].Info, documentsFileSuffix[tables.Lang], ".zip")
+	skipped, err := handover.WriteDocuments(path, fresh.Out, scans)
+	if err != nil {
+		return "", err
+	}
+	return path, errors.Join(append(problems, skipped)...)
+}

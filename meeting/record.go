@@ -128,7 +128,7 @@ type history struct {
 	workSinceCheckpoint int        // see checkpointInterval
 
 	edits    minutesEdits                // the edits of the minutes, which undo does not affect
-	versions map[EntryKey][]versionPlace // see WordingHistory; its slices are never modified
+	versions map[EntryKey][]versionPlace // see WordingHistory; its slices only grow
 	facts    factHistory                 // those edits' changes to actions and decisions
 
 	beganWithStandardElections bool // too slow to work out for each row of the checklist

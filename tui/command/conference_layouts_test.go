@@ -35,6 +35,7 @@ func (s *secretary) prepareFromFiles(c conferenceFiles) {
 
 	s.press("f4", "ctrl+o")
 	s.openFile(filepath.Join("..", c.folder, "danh-sach.xlsx"))
+	s.giveVoters()
 	s.press(strings.Fields(c.accept)...)
 	for _, person := range []string{"Dương Thị Ghi", "Hồ Văn Đếm"} { // the secretary, and any teller
 		if !strings.Contains(s.term.Screen(), "F4  Ghi khách mời") {

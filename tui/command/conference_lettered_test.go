@@ -28,6 +28,7 @@ func (s *secretary) prepareFromLettered() {
 
 	s.press("f4")
 	s.openLettered("danh-sach-2026.xlsx")
+	s.giveVoters()
 	s.press("f4", "f4") // one name is doubtful
 	s.addFromLines("toan", "mai thi lan", "luong quang")
 	s.press("f4", "enter") // the form of address

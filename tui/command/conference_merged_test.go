@@ -87,6 +87,7 @@ func (s *secretary) prepareFirstFromMerged() {
 
 	s.press("f4")
 	s.openMerged("danh-sach-2026.xlsx")
+	s.giveVoters()
 	s.press("f4")
 	s.addFromLines("thu trang", "du va chi dao")
 	s.press("f4", "enter") // the form of address

@@ -57,6 +57,7 @@ func (c mergingCluster) prepareBeforeMerger() {
 
 	c.press("f4")
 	c.open("danh-sach-2027.xlsx")
+	c.giveVoters()
 	c.press("f4")
 	c.answer(text.DueSecretary, "Dương Thị Ghi")
 	c.answer(text.DueTellers, "Hồ Văn Đếm")
@@ -101,6 +102,7 @@ func (c mergingCluster) prepareAfterMerger() {
 	c.typeText("xoa")
 	c.press("enter")
 	c.term.Golden("answered")
+	c.giveVoters()
 	c.press("f4", "f4")
 
 	c.answer(text.DueSecretary, "Đỗ Thị Xuyến")

@@ -107,6 +107,8 @@ func (s *secretary) prepareClusterConference() {
 	s.press("f4")
 	s.term.Paste(clusterMembers)
 	s.press("ctrl+s")
+	s.giveVoters()
+	s.press("f4")
 
 	s.press(toPeople, "right", plus, "shift+tab")
 	s.fillForm("đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")

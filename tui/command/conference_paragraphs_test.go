@@ -78,6 +78,7 @@ func (s *secretary) prepareFromParagraphs() {
 
 	s.press("f4", "ctrl+o")
 	s.openFile("danh-sach.xlsx")
+	s.giveVoters()
 	s.press("f4", "f4") // one name is doubtful
 	s.addFromLines("thu ky", "du va chi dao")
 	s.finishPreparing()

@@ -135,6 +135,7 @@ func (y clusterYear) prepareFirstConference() {
 
 	y.press("f4")
 	y.pick("ctrl+o", "danh-sach-2027.xlsx")
+	y.giveVoters()
 	y.press("f4")
 	y.answer(text.DueSecretary, "Dương Thị Ghi")
 	y.answer(text.DueTellers, "Hồ Văn Đếm")

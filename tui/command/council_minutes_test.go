@@ -96,7 +96,9 @@ func (s *secretary) prepareCouncil() {
 	s.meetingID = ids[0]
 	s.press("f4")
 	s.term.Paste(councilMembers)
-	s.press("ctrl+s", "f4") // the job titles open the preview
+	s.press("ctrl+s")
+	s.giveVoters()
+	s.press("f4")
 
 	for _, officer := range []string{"giap", "mau"} { // the chair and the secretary
 		s.press("f4")

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -189,6 +190,19 @@ func (s *secretary) pressTimes(n int, key string) {
 	for range n {
 		s.press(key)
 	}
+}
+
+// giveVoters types how many have a vote into the open preview of a list. It stands in for her knowledge by
+// first trying a number that no list has, which costs her no key.
+func (s *secretary) giveVoters() {
+	s.t.Helper()
+	s.term.Type("999")
+	s.term.Press("f4")
+	listed := regexp.MustCompile(`anh sách có (\d+)`).FindStringSubmatch(s.term.Screen())
+	if listed == nil {
+		s.t.Fatalf("the preview does not count the voters:\n%s", s.term.Screen())
+	}
+	s.term.Type(listed[1])
 }
 
 // typeText types words with separate combining marks, as some Vietnamese input

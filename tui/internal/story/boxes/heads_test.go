@@ -174,7 +174,7 @@ func TestHead_GivesEveryDetailWithoutTyping(t *testing.T) {
 	s.Press("right")
 	storytest.FocusField(s, text.NewPlace[lang.English])
 	s.Press("right", "f4", "f4").Paste("Ada Reed\nBenjamin Lake\nBen Holt")
-	s.Press("f4", "f4").Want("→ Ben Holt")
+	s.Press("f4", "3", "f4", "f4").Want("→ Ben Holt")
 	s.Press("right", "f4")
 
 	info := storytest.LastMeeting(s).Info

@@ -1,6 +1,7 @@
 package console_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -31,6 +32,7 @@ func boardAt(t *testing.T, item, step string) *story.Story {
 	t.Helper()
 	s := createBoard(t, "1. Welcome\n2. "+item+"\n3. Field report").Press("f4")
 	s.Paste(boardMembers)
+	s.Press("f4").ConfirmRows()
 	storytest.PressNextUntil(s, step)
 	return s
 }
@@ -103,6 +105,8 @@ func TestMouse_HoldsSmallestMeeting(t *testing.T) {
 	s.Type("Old Barn")
 	click("[ F4", "F4  Add the members")
 	s.Paste(boardMembers)
+	click("[ F4")
+	s.Type(strconv.Itoa(strings.Count(boardMembers, "\n") + 1))
 
 	clickUntil("Open the debate")
 	s.Type("2 1")

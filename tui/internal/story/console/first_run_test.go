@@ -19,7 +19,7 @@ func newBoard(t *testing.T, members string) *story.Story {
 	t.Helper()
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	s.Press("enter", "trustees", "enter", "f4", "Riverside Trust", "f4", "f4")
-	s.Paste(members)
+	s.Type(members)
 	return s.Press("f4")
 }
 

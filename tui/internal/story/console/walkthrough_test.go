@@ -33,7 +33,7 @@ func prepareMeeting(s *story.Story, typeKeys []string, organisation, place, chai
 		s.Press("tab")
 	}
 	s.Press(place, "f4", "f4")
-	s.Paste(strings.Join(members, "\n"))
+	s.Type(strings.Join(members, "\n"))
 	s.Press("f4", "f4", chair, "f4", "f4", "Secretary", "f4")
 }
 

@@ -31,7 +31,7 @@ func TestNewMeeting_PrintsQuorumOfItsForm(t *testing.T) {
 	} {
 		s := story.OpenIn(t, c.lang, nil).Press("enter", c.kind, "enter", "f4", "Kite Club")
 		s.Want(text.NewQuorum[c.lang])
-		s.Press(c.keys...).Press("f4", "f4").Paste("Ada Reed\nBen Holt\nCy Marsh")
+		s.Press(c.keys...).Press("f4", "f4").Type("Ada Reed\nBen Holt\nCy Marsh")
 		m := storytest.LastMeeting(s.Press("f4").Show(ui.AttendanceScreen).Press("ctrl+a"))
 		for _, it := range m.Items {
 			storytest.TryToRecord(m, meeting.ItemBegun{Item: it.ID})

@@ -67,7 +67,7 @@ func planWithOwnLists(t *testing.T, created []meeting.Body, isReversed bool) *st
 	}
 	s.Show(ui.AttendanceScreen).Choose(text.MembersList).Paste(heading + "\n" + strings.Join(members, "\n"))
 	for n := 0; n < 3 && len(s.M().Units) == 0; n++ {
-		s.Press("f4")
+		s.ConfirmRows()
 	}
 
 	m = s.M()

@@ -29,7 +29,7 @@ func newKiteClub(t *testing.T, query, title, agenda string, keys ...string) kite
 	k.Press("+", query, "enter").Paste(agenda)
 	k.Press(keys...).Press("Kite Club", "f4", "f4")
 	k.Paste("Ada Reed, Chair\nBen Holt\nCy Marsh\nDi Frost")
-	k.Press("f4")
+	k.Press("f4", "4", "f4")
 
 	info, clerk := k.last().Info, k.last().Units[3]
 	info.Title, info.Place, info.Quorum = title, "The shed", tally.Fraction{Num: 3, Den: 4}

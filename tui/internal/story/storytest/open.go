@@ -32,7 +32,9 @@ func CreateMeeting(s *story.Story, organisation string, members ...string) *meet
 	if len(members) > 0 {
 		s.Press("f4")
 		s.Paste(strings.Join(members, "\n"))
-		s.Press("ctrl+s")
+		if s.Press("ctrl+s").AsksForVoters() {
+			s.ConfirmRows()
+		}
 	}
 	return LastMeeting(s)
 }

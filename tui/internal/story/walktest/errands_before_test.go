@@ -69,12 +69,13 @@ func fileErrands() []scenario {
 		o.Slides.SaveEmblem = func(string) error { return nil }
 		o.Slides.SaveBackground = o.Slides.SaveEmblem
 	}
-	save := pressing("enter")
+	save := pressing("f4")
 
 	return []scenario{
 		errand("importer.encodingPicker", planned, oldFile),
 		errand("importer.askAboutMissing", planned,
 			openingList("Đơn vị", story.MemberNames[0], story.MemberNames[1], "Vụ Gió"), save),
+		errand("importer.meaningPicker", planned, openingList("Đơn vị", "Vụ Gió"), pressing("right", "enter")),
 		errand("importer.askAboutRepeat", planned, openingList("Đơn vị|Tổng điểm", "Vụ Gió|95"), save),
 		errand("importer.thousandsPicker", story.Created(0),
 			openingList("Đơn vị|Tổng điểm", "Vụ Gió|1.250", "Vụ Mưa|1.125"), save),

@@ -43,8 +43,7 @@ func TestOwners_OfEverydayTasks(t *testing.T) {
 		"Ada Reed (Chair) to sign", "Ada will buy paint, e.g. green", "The gate sticks. Oil it (Ada)",
 		"Cy Marsh said that it sticks. Action: Ada Reed")
 	wantOwners(t, school, "Phạm Thu Hà",
-		"Giao đ/c Hà lập dự toán.", "Đ/c Hà lập dự toán.", "Đ/c Hà báo cáo đ/c Trực về kinh phí.",
-		"Đ/c Hà phối hợp đ/c Khôi lập dự toán.", "Đ/c Hà lập dự toán, báo cáo đ/c Trực.",
+		"Giao đ/c Hà lập dự toán.", "Đ/c Hà lập dự toán.", "Giao đ/c Hà phối hợp đ/c Khôi lập dự toán.",
 		"Giao đ/c Hà lập dự toán. Hoàn thành trước 20/1.", "Giao đ/c Hà phát biểu tại lễ khai giảng.",
 		"Đ/c Hà sẽ nêu việc này với xã.", "Đ/c Hà chủ trì, đ/c Khôi phối hợp.", "Giao Hà kiểm tra sổ sách.",
 		"Giao Hà tổ chức hội thi.", "Giao Hà tổng hợp số liệu.", "Cô Hà phụ trách văn nghệ.")
@@ -78,33 +77,33 @@ func TestOwners_LeaveOutReporter(t *testing.T) {
 	}
 }
 
-func TestOwners_AreOnlyOfferedIfAnotherStartsClause(t *testing.T) {
+func TestOwners_AreOnlyOfferedIfAnotherPersonIsNamed(t *testing.T) {
 	for _, words := range []string{
 		"Đ/c Hà báo cáo máy in hỏng, đ/c Khôi phối hợp với nhà cung cấp sửa", "Đ/c Hà báo mái dột nên đ/c Khôi gọi thợ",
 		"Đ/c Hà báo thiếu ghế và đ/c Khôi mua thêm", "Đ/c Hà chuẩn bị báo cáo, Khôi phối hợp",
 		"Đ/c Hà báo mất điện nên Khôi gọi thợ", "Đ/c Hà báo đ/c Trực, đ/c Khôi gọi thợ",
-		"Đ/c Hà báo khóa hỏng, ông Sấu thay",
+		"Đ/c Hà báo khóa hỏng, ông Sấu thay", "Đ/c Hà báo cáo máy in hỏng, vì vậy đ/c Khôi gọi thợ",
+		"Đ/c Hà báo thiếu ghế do đó Khôi mua thêm", "Đ/c Hà báo hết giấy thì đ/c khôi mua",
+		"Đ/c Hà báo mất điện, nhờ anh Sấu sửa", "Đ/c Hà gửi báo cáo cho đ/c Trực", "Đ/c Hà liên hệ kế toán (Khôi)",
 	} {
 		wantOwners(t, school, "", words)
 		if got := label.PossibleOwner(school, words); got != "Phạm Thu Hà" {
 			t.Errorf("%q offers %q", words, got)
 		}
 	}
-	wantOwners(t, kiteClub, "", "Ada Reed mentions the leak so Cy Marsh rings the plumber")
+	wantOwners(t, kiteClub, "", "Ada Reed mentions the leak so Cy Marsh rings the plumber",
+		"Ada Reed mentions the leak, therefore Cy rings the plumber", "Ada Reed mentions it and then Mr Quill rings",
+		"Ada Reed rings the treasurer (Cy Marsh)")
+	wantOwners(t, ministry, "", "Văn phòng Bộ báo cáo thiếu hồ sơ, vì vậy Thanh tra Bộ kiểm tra")
 }
 
-func TestOwners_StayIfAnotherIsOnlyObject(t *testing.T) {
-	wantOwners(t, school, "Phạm Thu Hà",
-		"Đ/c Hà gửi báo cáo cho đ/c Trực", "Đ/c Hà gửi báo cáo cho đ/c Trực, đ/c Khôi.",
-		"Đ/c Hà gửi báo cáo cho đ/c Trực và đ/c Khôi trước thứ Sáu", "Đ/c Hà mời đ/c Khôi bàn kế hoạch",
-		"Đ/c Hà phối hợp với đ/c Khôi chuẩn bị hội trường", "Đ/c Hà liên hệ với ông Sấu bên điện lực",
-		"Đ/c Hà dự giờ thầy Khôi tuần sau", "Đ/c Hà xin ý kiến đ/c Trực về kinh phí",
-		"Đ/c Hà gửi đ/c Trực dự toán", "Đ/c Hà lập dự toán rồi đ/c Hà gửi xã",
+func TestOwners_StayIfAssignedOutrightOrAlone(t *testing.T) {
+	wantOwners(t, school, "Phạm Thu Hà", "Đ/c Hà lập dự toán rồi đ/c Hà gửi xã", "Đ/c Hà dạy bù tiếng Anh cho lớp 5",
 		"Giao đ/c Hà lập dự toán, đ/c Khôi phối hợp", "Đ/c Hà sẽ báo xã để đ/c Khôi đi họp")
 	wantOwners(t, committee(meeting.Vietnam, "Phạm Thu Hà", "Lê Văn Nam"), "Phạm Thu Hà",
 		"Đ/c Hà chuẩn bị ngày Nhà giáo Việt Nam cho trường")
 	wantOwners(t, school, "Phạm Thu Hà, Tạ Minh Khôi", "Đ/c Hà và đ/c Khôi lập dự toán")
-	wantOwners(t, kiteClub, "Ada Reed", "Ada Reed agreed to ring Cy Marsh and Ed Lake about the gate")
+	wantOwners(t, kiteClub, "Ada Reed", "Ada Reed to ring Cy Marsh and Ed Lake about the gate")
 }
 
 func TestOwners_TakeNoPartOfNameForVerb(t *testing.T) {

@@ -147,19 +147,33 @@ func fullNamesIn(text string) []meeting.Person {
 
 // peopleIn returns the people in a text such as "Ann Lee, Treasurer, and Bo Day". It drops any remark in brackets.
 func peopleIn(text string) (people []meeting.Person) {
-	for _, part := range personBreak().Split(remark().ReplaceAllString(text, ""), -1) {
-		p, last := PersonIn(strings.Trim(part, " .")), len(people)-1
+	text = remark().ReplaceAllString(text, "")
+	marks := append([]string{";"}, personBreak().FindAllString(text, -1)...)
+	isInOffice := false // the previous part was added to an office
+
+	for i, part := range personBreak().Split(text, -1) {
+		part = strings.Trim(part, " .")
+		p, last, wasInOffice := PersonIn(part), len(people)-1, isInOffice
+		isPost := p.Office != "" && who.IsPost(part)
+		describesLast := last >= 0 && people[last].Office == "" && strings.ContainsAny(marks[i], ",-–—")
+		isInOffice = false
+
 		switch {
-		case p.Name != "":
+		case isPost && describesLast: // "Hiệu trưởng Trường Lê Lợi" names no further person
+			people[last].Office, isInOffice = part, true
+		case p.Name != "", isPost && last < 0:
 			people = append(people, p)
-		case !who.IsPost(p.Office):
-		case last < 0:
-			people = append(people, p)
-		case people[last].Office == "":
-			people[last].Office = p.Office
+		case wasInOffice && continuesOffice(marks[i], part):
+			people[last].Office, isInOffice = people[last].Office+marks[i]+part, true
 		}
 	}
 	return people
+}
+
+// continuesOffice reports whether part, which follows an office and then mark, belongs to that office. It does
+// in "Vụ trưởng Vụ Kế hoạch - Tài chính", but an address or a telephone number does not.
+func continuesOffice(mark, part string) bool {
+	return !strings.Contains(mark, ";") && name.IsCapitalised(part) && !strings.ContainsAny(part, "@0123456789")
 }
 
 // PersonIn returns the person whom text names, with any honorific or office before the name. A rank stays

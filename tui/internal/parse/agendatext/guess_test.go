@@ -101,6 +101,14 @@ func TestHead_GuessesOfficers(t *testing.T) {
 		"Clerk: Ben Holt, 4 Mill Lane\nChair: TBC":               " / Ben Holt",
 		"Thư ký: Bùi Thu Cam và Lý Thị Bưởi (thay bà Vũ Thị Lê)": " / Bùi Thu Cam; Lý Thị Bưởi",
 		"Thư ký: Thiếu tá Ninh Thị Sen - Trưởng ban":             " / Thiếu tá Ninh Thị Sen, Trưởng ban",
+
+		// A part of a name or of an office may look like another name.
+		"Thư ký: Bà Trần Thị Lê Na":                             " / bà Trần Thị Lê Na",
+		"Thư ký: Đoàn Thị Mai Hoa và Hồ Văn Lâm Ổi":             " / Đoàn Thị Mai Hoa; Hồ Văn Lâm Ổi",
+		"Thư ký: Ông Tạ Văn Ổi, Hiệu trưởng Trường Lê Lợi":      " / ông Tạ Văn Ổi, Hiệu trưởng Trường Lê Lợi",
+		"Thư ký: Tạ Văn Ổi - Vụ trưởng Vụ Kế hoạch - Tài chính": " / Tạ Văn Ổi, Vụ trưởng Vụ Kế hoạch - Tài chính",
+		"Thư ký: Tạ Văn Ổi và Chánh Văn phòng Trần Thị Lê Na":   " / Tạ Văn Ổi; Trần Thị Lê Na, Chánh Văn phòng",
+		"Clerk: Ben Holt, Finance Manager, 01234 567890":        " / Ben Holt, Finance Manager",
 	} {
 		h := headOf(t, lines)
 		got := joinGuesses(h.Officers(meeting.Chair)) + " / " + joinGuesses(h.Officers(meeting.Secretary))

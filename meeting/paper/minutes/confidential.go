@@ -95,7 +95,6 @@ func (w *writer) writeOpeningOfConfidentialItem(it *meeting.Item, secrets meetin
 	if !secrets.IsConfidential(it.ID) { // a sub-item is part of its parent's session
 		w.writeClosedSession(it)
 	}
-	w.WriteNote(strings.Join(it.Slot.Lines, "\n")) // the public programme lacks them
 
 	if w.M.WasTakenWithParent(it) {
 		covered := lang.Text{"Đã được thông qua khi biểu quyết chung.", "Covered by the consent vote."}

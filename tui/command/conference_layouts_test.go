@@ -144,7 +144,7 @@ func wantNamesInDocuments(t *testing.T, m *meeting.Meeting, c conferenceFiles) {
 	storytest.EventsToTakeAgenda(m)
 	minutes := storytest.PlainText(paper.Minutes(m))
 	for _, presenter := range []string{c.head, c.reporter} {
-		storytest.WantText(t, minutes, "Người trình bày: Đồng chí "+presenter)
+		storytest.WantText(t, minutes, "Phụ trách nội dung: Đồng chí "+presenter)
 	}
 }
 

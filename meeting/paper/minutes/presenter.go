@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/paper/prose"
 )
 
-// minutesEntriesForPresenter returns the line that says who presented a report or a Vietnamese
-// opening. There is none unless the agenda names one person, and the secretary's text does not.
+// minutesEntriesForPresenter returns the line that names the agenda's lead for a report or a Vietnamese
+// opening. It does not say who spoke, because the agenda is only a plan. There is no line unless the
+// agenda names one person, and the secretary's text does not.
 func (w *writer) minutesEntriesForPresenter(it *meeting.Item) []Entry {
 	key, who := meeting.EntryKey(entrykey.Presenter+"/"+it.ID), w.PresenterOf(it)
 	isPresented := it.Type == meeting.Report || (it.Type == meeting.Opening && w.IsVietnamese())
@@ -27,7 +28,7 @@ func (w *writer) minutesEntriesForPresenter(it *meeting.Item) []Entry {
 	}
 	return []Entry{w.newMinutesEntry(key, entrySource{placement: placeWithHeading}, func() {
 		called := w.calledBelowHead(who)
-		w.WriteParagraph(w.Localise(lang.Text{"Người trình bày: %s.", "Presented by %s."},
+		w.WriteParagraph(w.Localise(lang.Text{"Phụ trách nội dung: %s.", "Lead: %s."},
 			w.ChooseByLanguage(prose.UpperFirst(called), called)))
 	})}
 }

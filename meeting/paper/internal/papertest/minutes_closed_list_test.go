@@ -23,11 +23,20 @@ func TestConciseMinutes_NamePresenterUnlessHerTextDoes(t *testing.T) {
 			s.Items[1].Type, s.Items[1].Who = meeting.Report, who
 		}).Concise().CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"})
 	}
-	report("Ông Tạ Mẫu, Chánh Văn phòng").WantMinutes("Người trình bày: Ông Tạ Mẫu, Chánh Văn phòng.").
-		Now(meeting.ItemNoted{Item: "talk", Note: "Ông Tạ Mẫu đọc báo cáo"}).WantNotInMinutes("Người trình bày")
-	report("Chánh Văn phòng").WantNotInMinutes("Người trình bày")
-	report("Đồng chí Bí thư").WantNotInMinutes("Người trình bày")
-	report("Ông Tạ Mẫu và bà Lý Thử").WantNotInMinutes("Người trình bày")
+	report("Ông Tạ Mẫu, Chánh Văn phòng").WantMinutes("Phụ trách nội dung: Ông Tạ Mẫu, Chánh Văn phòng.").
+		Now(meeting.ItemNoted{Item: "talk", Note: "Ông Tạ Mẫu đọc báo cáo"}).WantNotInMinutes("Phụ trách nội dung")
+	report("Chánh Văn phòng").WantNotInMinutes("Phụ trách nội dung")
+	report("Đồng chí Bí thư").WantNotInMinutes("Phụ trách nội dung")
+	report("Ông Tạ Mẫu và bà Lý Thử").WantNotInMinutes("Phụ trách nội dung")
+}
+
+func TestConciseMinutes_DoNotSayThatLeadPresented(t *testing.T) {
+	papertest.NewMeeting(t, func(s *meeting.Setup) {
+		s.Info.Locale.Language = meeting.Britain
+		s.Items[1].Type, s.Items[1].Who = meeting.Report, "Mr Cy Marsh"
+	}).Concise().CallRoll().At(8, 10, meeting.ItemBegun{Item: "talk"}).
+		Now(meeting.ItemNoted{Item: "talk", Note: "The chair read the report."}).
+		WantMinutes("Lead: Mr Cy Marsh.").WantNotInMinutes("Presented")
 }
 
 func TestConciseMinutes_CloseGapsOnlyInVietnamese(t *testing.T) {

@@ -95,5 +95,5 @@ func TestOpeningAddress_IsMinutedWithItsSpeaker(t *testing.T) {
 		present.Units = append(present.Units, u.ID)
 	}
 	story.Open(t, []meeting.Body{created, storytest.ConciseStyle, meeting.ItemBegun{Item: "a"}, present}).
-		WantMinutes("Người trình bày: Đồng chí Tạ Văn Mít")
+		WantMinutes("Phụ trách nội dung: Đồng chí Tạ Văn Mít")
 }

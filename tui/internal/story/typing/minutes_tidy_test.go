@@ -160,7 +160,7 @@ func TestPresenter_PrintsWithoutBeingAskedFor(t *testing.T) {
 	s.Show(ui.AgendaScreen).Press("space", "Kết quả tốt.", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "F4 did not move on")
 	printed := storytest.PrintedMinutes(s)
-	s.Assert(strings.Contains(printed, "Người trình bày: Ông Nguyễn Văn Giáp."), "the minutes read %s", printed)
+	s.Assert(strings.Contains(printed, "Phụ trách nội dung: Ông Nguyễn Văn Giáp."), "the minutes read %s", printed)
 }
 
 func TestTidy_PrintedMinutesDifferOnlyInCapitalsAndFullStops(t *testing.T) {

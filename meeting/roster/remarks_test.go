@@ -52,6 +52,24 @@ func TestNewPlan_SplitsRemarksFromPeople(t *testing.T) {
 	}
 }
 
+func TestNewPlan_SplitsRemarksFromOffices(t *testing.T) {
+	for cell, readings := range map[string][]string{
+		"Clerk (non-voting)":        {"Flo Fern|Clerk|non-voting", "Flo Fern|Clerk (non-voting)"},
+		"Clerk [No Vote]":           {"Flo Fern|Clerk|No Vote"},
+		"Thư ký (Không biểu quyết)": {"Flo Fern|Thư ký|Không biểu quyết"},
+		"Giáo viên (dự bị)":         {"Flo Fern|Giáo viên|dự bị"},
+		"Chair (Finance)":           {"Flo Fern|Chair (Finance)"},
+		"Giám đốc (Khối trưởng)":    {"Flo Fern|Giám đốc (Khối trưởng)"},
+	} {
+		for toggles, want := range readings {
+			p := planList(t, true, "Name;Office\nFlo Fern;"+cell+"\nBen Holt;Treasurer\nAda Reed;Chair", toggles)
+			if got := describeName(p.Entries[0]); got != want {
+				t.Errorf("%q after %d toggles: got %q, want %q", cell, toggles, got, want)
+			}
+		}
+	}
+}
+
 func TestNewPlan_SplitsRemarksFromUnits(t *testing.T) {
 	for cells, readings := range map[string][]string{
 		"Sở Gió (Khối trưởng);":            {"Sở Gió||Khối trưởng", "Sở Gió (Khối trưởng)", "Sở Gió||Khối trưởng"},

@@ -170,7 +170,7 @@ func TestCloseGapsInLabels_RenumbersEachStyle(t *testing.T) {
 			level := 1 + strings.Count(label, ">")
 			outline = append(outline, OutlineItem{ID(label), level, strings.Trim(label, ">new")})
 		}
-		closeGapsInLabels(outline, "", func(id ID) bool { return id == "new" })
+		CloseGapsInLabels(outline, "", func(id ID) bool { return id == "new" })
 		var got []string
 		for _, o := range outline {
 			got = append(got, o.Label)

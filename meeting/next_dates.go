@@ -343,10 +343,10 @@ var labelSequences = [][]string{
 	strings.Split("abcdđeghiklmnopqrstuvxy", ""),
 }
 
-// closeGapsInLabels renumbers the typed labels of outline, which has lost some items of the
+// CloseGapsInLabels renumbers the typed labels of outline, which has lost some items of the
 // last agenda and gained others. The slice starts with a list of siblings, and includes their
 // sub-items. parent is the label above them. isNew reports whether an item was gained.
-func closeGapsInLabels(outline []OutlineItem, parent string, isNew func(ID) bool) {
+func CloseGapsInLabels(outline []OutlineItem, parent string, isNew func(ID) bool) {
 	var siblings []int
 	var labels []string
 	for i, o := range outline {
@@ -367,7 +367,7 @@ func closeGapsInLabels(outline []OutlineItem, parent string, isNew func(ID) bool
 		if n+1 < len(siblings) {
 			end = siblings[n+1]
 		}
-		closeGapsInLabels(outline[at+1:end], o.Label, isNew)
+		CloseGapsInLabels(outline[at+1:end], o.Label, isNew)
 	}
 }
 

@@ -3,10 +3,11 @@ package agendatext
 import (
 	"slices"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 )
 
-// This file holds the secretary's changes to the words and the time of an item.
+// This file holds the secretary's changes to the words and the time of an item, and its removal.
 
 var errNoTime = lang.Errorf(ErrUnusable, lang.Text{
 	"Không đọc được thời gian này. Hãy ghi như 14h00, 14h00-14h30 hoặc 15 phút.",
@@ -60,6 +61,33 @@ func (d *Draft) SetWords(it Item, title, lead string) {
 		d.rows[line].natural = AsPresenter // unlike an item, it takes no text with it
 		d.rows[line].decide(LeftOut)
 	}
+}
+
+// LeaveOut leaves out the lines from first to last, which are indexes into Lines. An item takes its text and
+// presenters with it. An item of the last meeting also takes its sub-items. Those of a text stay, because
+// the line above them may be only a heading.
+func (d *Draft) LeaveOut(first, last int) {
+	lines := d.roles()
+	level := meeting.MaxItemLevel // any deeper item is part of one that leaves
+	hasItem := false
+	for i := first; i <= last; i++ {
+		hasItem = hasItem || lines[i].Role == AsItem
+		if lines[i].Role == AsItem && d.rows[i].isStored {
+			level = min(level, lines[i].Level)
+		}
+	}
+
+	for i := last + 1; hasItem && i < len(lines); i++ {
+		if lines[i].Role == AsItem && lines[i].Level <= level {
+			break
+		}
+		if lines[i].Role == AsItem {
+			d.rows[i].decide(LeftOut)
+		} else if lines[i].Role.isBelowItem() {
+			d.rows[i].isDecided = false // it now leaves and returns with its item
+		}
+	}
+	d.SetRole(first, last, LeftOut)
 }
 
 // Checkpoint returns a function that undoes every later change to d.

@@ -110,6 +110,12 @@ func WatchesPastes(d Dialog) bool {
 	return ok && form.onPaste != nil
 }
 
+// PasteOnOneLine returns the words that a field of one line makes of paste, without any space around them.
+func PasteOnOneLine(f widget.Frame, paste tea.PasteMsg) string {
+	repaired, _ := repairInput(f, nil, paste).(tea.PasteMsg)
+	return name.Normalize(pasteForLine(repaired.Content))
+}
+
 // checkPaste returns an error if d cannot accept the pasted content.
 func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {

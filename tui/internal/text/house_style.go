@@ -80,6 +80,9 @@ var FormsOfAddress = map[meeting.FormOfAddress]lang.Text{
 	meeting.NoHonorific: {"chỉ họ tên", "names only"},
 }
 
+// HonorificsTaken reports the honorifics that were taken from the secretary's own words.
+var HonorificsTaken = lang.Text{"Đã ghi xưng hô như bạn viết: %s.", "Honorifics recorded as you wrote them: %s."}
+
 // Mastheads holds the name of each official header that a document can have.
 var Mastheads = map[meeting.Masthead]lang.Text{
 	meeting.StateMasthead: {"Nhà nước", "State"},

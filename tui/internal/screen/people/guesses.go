@@ -26,7 +26,7 @@ func GuessOfficers(c *ui.Context, role meeting.Role) (guesses []dialog.Offer) {
 
 	directory := who.New(personNameField(c, meeting.Person{}).Names.Known)
 	for _, p := range named {
-		for _, guess := range guessesFor(directory, p) {
+		for _, guess := range guessesFor(c, directory, p) {
 			isGuessed := func(o dialog.Offer) bool { return name.Equal(o.Value, guess.Value) }
 			hasRole := func(o meeting.Officer) bool { return name.Equal(o.Person.Name, guess.Value) }
 			if !slices.ContainsFunc(guesses, isGuessed) && !slices.ContainsFunc(c.Meeting.With(role), hasRole) {
@@ -67,8 +67,8 @@ func listedOfficers(m *meeting.Meeting, role meeting.Role) []meeting.Person {
 }
 
 // guessesFor returns the listed people whom p may be. Unless one of them has all of its name, p follows
-// as somebody new.
-func guessesFor(directory *who.Directory, p meeting.Person) (guesses []dialog.Offer) {
+// as somebody new. A listed person with all of its name gets its honorific, if the list gives none.
+func guessesFor(c *ui.Context, directory *who.Directory, p meeting.Person) (guesses []dialog.Offer) {
 	_, called := who.CutRank(p.Name)
 	match := directory.FindWords(p.Called())
 	if match.Fit < who.Possible { // a rank is no title
@@ -77,7 +77,11 @@ func guessesFor(directory *who.Directory, p meeting.Person) (guesses []dialog.Of
 
 	if match.Fit >= who.Possible {
 		for _, e := range match.Entries {
-			guesses = append(guesses, dialog.Offer{Line: e.Name, Value: e.Name})
+			guess := dialog.Offer{Line: e.Name, Value: e.Name}
+			if name.Equal(e.Name, p.Name) && p.Honorific != "" && resolvePerson(c, meeting.Person{}, e.Name).Honorific == "" {
+				guess.Others = ui.PersonDetails(meeting.Person{Honorific: p.Honorific})
+			}
+			guesses = append(guesses, guess)
 		}
 	}
 	if p.Name != "" && (guesses == nil || !match.IsWhole) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -93,4 +94,53 @@ func TestHonorifics_DecliningAmongDocumentsSkipsNoOtherStep(t *testing.T) {
 	s := closedWithoutHonorifics(t)
 	s.Skip().WantText(text.DueMinutes)
 	s.Press("f4", "chua co xung ho", "enter", "nhu da nhap", "enter").WantText(text.DueMinutes)
+}
+
+// withTwoRepresentatives returns a planned conference whose two representatives have no honorifics. The first
+// is its chair.
+func withTwoRepresentatives(change func(*meeting.Setup)) []meeting.Body {
+	return story.WithSetup(story.Created(2), func(s *meeting.Setup) {
+		s.Units, s.Guests = slices.Clone(s.Units), nil
+		s.Units[0].Representative = meeting.Person{Name: "Lê Văn Giáp", Office: "Chánh Văn phòng"}
+		s.Units[1].Representative = meeting.Person{Name: "Đỗ Thị Bính", Office: "Vụ trưởng"}
+		s.Officers = []meeting.Officer{{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Văn Giáp"}}}
+		change(s)
+	})
+}
+
+func TestHonorifics_GivenElsewhereAreNotAsked(t *testing.T) {
+	t.Parallel()
+	open := func(lead, note string) *story.Story {
+		bodies := withTwoRepresentatives(func(s *meeting.Setup) {
+			s.Officers[0].Person.Honorific, s.Items[1].Who = text.Mr, lead
+		})
+		item := story.ItemID(2)
+		s := story.Open(t, append(bodies, meeting.ItemBegun{Item: item}, storytest.TypedText(item, note),
+			meeting.Closed{Draft: true}))
+		return s.Press("f7", "chua co xung ho", "enter")
+	}
+	wantHonorifics := func(s *story.Story) {
+		first, second := s.M().Units[0].Representative, s.M().Units[1].Representative
+		s.Assert(first.Honorific == text.Mr && second.Honorific == text.Ms, "they are %v and %v", first, second)
+	}
+
+	wantHonorifics(open("Bà Đỗ Thị Bính", "Đã đọc báo cáo."))
+	wantHonorifics(open("", "Báo cáo do bà Đỗ Thị Bính, Vụ trưởng, đọc."))
+	for _, doubtful := range []string{"Ông Đỗ Thị Bính Tý đọc.", "Bà Đỗ Thị Bính đọc, đ/c Đỗ Thị Bính ký."} {
+		s := open("", doubtful)
+		s.Want("1 người chưa có xưng hô")
+		wantHonorifics(s.Press("down", "enter", "right", "right", "enter"))
+	}
+}
+
+func TestHonorifics_OfProgrammeReachListedOfficers(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, withTwoRepresentatives(func(*meeting.Setup) {})).Show(ui.AgendaScreen)
+	s.Paste("Chủ trì: Ông Lê Văn Giáp\nThư ký: Bà Đỗ Thị Bính\n1. Báo cáo\n2. Thảo luận")
+	s.Press("ctrl+s", "ctrl+s")
+	s.Choose(text.OfficerAdd).Press("right", "f4")
+
+	chair, secretaries := s.M().LookUpParticipant(s.M().Officers[0].Person), s.M().With(meeting.Secretary)
+	s.Assert(chair.Honorific == text.Mr, "the chair is %v", chair)
+	s.Assert(len(secretaries) == 1 && secretaries[0].Person.Honorific == text.Ms, "the secretaries are %v", secretaries)
 }

@@ -15,6 +15,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/roomview/render"
 	"thuky/tui/internal/screen/ui"
@@ -102,17 +104,31 @@ func (w *twinSession) step(name string, do func(*story.Story)) {
 	if c.Dialog() != nil && name == "ctrl+n" {
 		w.forgetMovedText()
 	}
+	if projector.ArrowStep(name) != 0 && c.Dialog() == nil {
+		if slide, _ := w.mirrored.App.RoomPicture(); slide.IsText() || slide.Page.Of > 0 {
+			return // it may turn the page
+		}
+	}
+
 	w.trail = append(w.trail, name)
+	wasInNote := w.isInHiddenNote()
+	do(w.mirrored)
 	switch {
-	case name == "esc" && w.isInHiddenNote(): // the mirrored program must ignore it
-	case name == "enter" && w.isInHiddenNote():
+	case name == "esc" && wasInNote: // the mirrored program must ignore it
+	case name == "enter" && wasInNote:
 		w.plain.Press("end", "enter")
+	case w.hasHeldCursor(name):
 	default:
 		do(w.plain)
 	}
-	do(w.mirrored)
 	w.checkFrame()
 	w.checkRecord()
+}
+
+// hasHeldCursor reports whether the mirrored program has just refused key, because its cursor is hidden.
+func (w *twinSession) hasHeldCursor(key string) bool {
+	mayMove := editor.MovesCursor(key) || key == "backspace" || key == "delete"
+	return mayMove && strings.Contains(w.mirrored.Screen(), w.mirrored.App.Controls().Frame().T(text.CursorKeyIgnored))
 }
 
 // isInHiddenNote reports whether the cursor of the mirrored program is in a private note.

@@ -53,7 +53,7 @@ func TestHiddenNote_EndsWithEnterFromAnyPosition(t *testing.T) {
 				t.Parallel()
 				s := story.OpenMirrored(t, story.SpeakersQueued()).Press(open...).Press("// hỏi lại zqx")
 				if move == "up" {
-					s.Press("enter", "Trước")
+					s.Press("enter", "Trước", "ctrl+r") // the cursor of a hidden text stays still
 				}
 				s.Press(move).WantStrip(text.PrivateNoteStrip[lang.Vietnamese])
 				s.Press(enter, "Công khai", "esc")

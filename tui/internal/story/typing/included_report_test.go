@@ -2,6 +2,7 @@ package typing_test
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -172,7 +173,8 @@ func TestIncludedReport_FollowsItsItemIntoClosedSession(t *testing.T) {
 			printed += export.Text(d)
 		}
 		for _, secret := range []string{"Còn chậm", "tổng kết năm 2020.)", "Mất quỹ"} {
-			if got := strings.Contains(printed, secret); got != (kind.Name == paper.ConfidentialKind) {
+			want := kind.Name == paper.ConfidentialKind && secret != "Mất quỹ" // no minutes print the agenda's lines
+			if got := strings.Contains(printed, secret); got != want {
 				t.Errorf("%s has %q: %v", kind.Name, secret, got)
 			}
 		}
@@ -209,5 +211,19 @@ func TestIncludedReport_GoesToSelectedItem(t *testing.T) {
 		s.Choose(text.OpenFileName).ChooseRow("report.md")
 		s.Press("enter", "enter")
 		s.Assert(strings.Contains(s.ItemText(2), "Còn chậm") && paper.Minutes(s.M()).Annexes == nil, "it is public")
+	}
+}
+
+func TestIncludedReport_TakesNoHiddenNoteAfterStrayKey(t *testing.T) {
+	t.Parallel()
+	for _, key := range []string{"left", "up", "backspace", "delete"} {
+		s := chooseReport(story.Open(t, storytest.AtReport()), annualReport).Press("esc")
+		s.UseOneScreen()
+		s.Press("space", key, key, "Nêu ba việc.", "esc")
+
+		d := paper.Minutes(s.M())
+		annex, body := fmt.Sprint(d.Annexes), fmt.Sprint(d.Body)
+		isApart := strings.Contains(annex, "Còn chậm.") && !strings.Contains(annex, "Nêu ba việc")
+		s.Assert(isApart && strings.Contains(body, "Nêu ba việc."), "after %s, the annex is %s", key, annex)
 	}
 }

@@ -78,7 +78,7 @@ func guessesFor(c *ui.Context, directory *who.Directory, p meeting.Person) (gues
 	if match.Fit >= who.Possible {
 		for _, e := range match.Entries {
 			guess := dialog.Offer{Line: e.Name, Value: e.Name}
-			if name.Equal(e.Name, p.Name) && p.Honorific != "" && resolvePerson(c, meeting.Person{}, e.Name).Honorific == "" {
+			if name.Equal(e.Name, p.Name) && resolvePerson(c, meeting.Person{}, e.Name).Honorific == "" {
 				guess.Others = ui.PersonDetails(meeting.Person{Honorific: p.Honorific})
 			}
 			guesses = append(guesses, guess)

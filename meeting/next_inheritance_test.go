@@ -47,7 +47,7 @@ var eventClasses = map[class]string{
 		nominations-reopened nominee-changed nominee-position-set nominee-removed nominee-ruled nominee-seconder-set
 		nominees-grouped nominees-ordered
 		paper-handed paper-mended paper-recounted paper-sealed papers-issued pledge-signed
-		pledge-struck poll-cards-updated poll-demanded poll-totalled recount-begun recount-ended redone
+		pledge-struck poll-cards-updated poll-demanded poll-totalled quorum-total-set recount-begun recount-ended redone
 		registered registration-removed registration-ruled rest-calculated result-stated retimed
 		reversal-moved revised round-declared round-opened round-settled round-voided scores-entered
 		seat-declined seconding-noted signed-copy-kept signed-text-stored speech-added speech-begun

@@ -347,6 +347,8 @@ type Quorum struct {
 	Members, Present, Needed int // numbers of members
 	Met                      bool
 
+	HasInterested bool // the totals include members with an interest; see QuorumTotal
+
 	Group     string         // the group that the numbers count; empty for all members
 	Unknown   UnknownFigures // the totals that a HeadCount leaves out
 	Stated    bool           // Met is the chair's finding in a HeadCount, and Needed is 0
@@ -452,8 +454,24 @@ func (m *Meeting) quorumOnTimeline(t *Timeline, at time.Time, item ID) Quorum {
 // quorumAt returns the state of the quorum at the given instant and agenda item.
 // It leaves out conflictedMembers, who have a conflict of interest.
 func (m *Meeting) quorumAt(when instant, item ID, conflictedMembers []ID) Quorum {
+	if m.quorumTotal == AllMembers {
+		if q, isDecisive := m.quorumOfAllIfDecisive(when, item, conflictedMembers); isDecisive {
+			return q
+		}
+	}
+	return m.quorumOfTotal(WithoutInterested, when, item, conflictedMembers)
+}
+
+// quorumOfTotal is like [Meeting.quorumAt] for the given total, whichever the secretary has chosen.
+func (m *Meeting) quorumOfTotal(total QuorumTotal, when instant, item ID, conflictedMembers []ID) Quorum {
 	rule := m.QuorumRuleAt(when.at)
 	q := m.calculateQuorumOfMembers(rule, m.headCountAt(when.at), when, conflictedMembers)
+	if total == AllMembers {
+		all := m.calculateQuorumOfMembers(rule, m.headCountAt(when.at), when, nil)
+		q.Members, q.Needed, q.HasInterested = all.Members, all.Needed, true
+		q.Met = q.Met && (q.Stated || q.MetBy(q.Present))
+	}
+
 	if m.IsWeighted() {
 		q = m.applyVoteWeightsToQuorum(q, rule, when, conflictedMembers)
 	}
@@ -636,12 +654,13 @@ func (m *Meeting) applyVoteWeightsToQuorum(
 	for _, u := range m.Units {
 		isMember, isPresent := when.attendanceOf(u)
 		inGroup := q.Group == "" || m.isInGroup(u, q.Group)
-		if !isMember || !inGroup || slices.Contains(conflictedMembers, u.ID) {
+		isConflicted := slices.Contains(conflictedMembers, u.ID)
+		if !isMember || !inGroup || (isConflicted && !q.HasInterested) {
 			continue
 		}
 		votes := m.VotesOf(u)
 		q.Votes.All += votes
-		if isPresent {
+		if isPresent && !isConflicted {
 			q.Votes.Present += votes
 		}
 	}

@@ -107,6 +107,7 @@ type Meeting struct {
 	detailLines   map[EntryKey]DetailLine // the details from typed lines; never modified in place
 	unwritten     unwrittenDetails
 	deleted       deletedFacts
+	quorumTotal   QuorumTotal
 	answered      []ParagraphsAnswered // see Answers
 
 	// The next meeting.

@@ -146,7 +146,13 @@ func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []
 
 		text := w.declaredInterestSentence(i, hasVoted)
 		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.MeetingType.IsStaffMeeting {
-			text += " " + w.remainingQuorumSentence(w.attendance.QuorumAt(quorumTime, item))
+			q := w.attendance.QuorumAt(quorumTime, item)
+			text += " " + w.remainingQuorumSentence(q)
+			if !q.IsKnownNotMet() && i.Until.IsZero() && w.endedWithoutQuorumOfAll(w.M.Item(item)) {
+				text = strings.TrimSpace(text) + w.Localise(lang.Text{
+					" Sau đó, số còn lại không đủ điều kiện để biểu quyết.", " Later, no quorum remained for a vote.",
+				})
+			}
 		}
 		key := entryKeyWithIndex(entrykey.Interest, slices.Index(w.M.Interests, i))
 		entries = append(entries, w.newParagraphEntry(key, entryTime, text))
@@ -240,19 +246,45 @@ func leftBeforePoll(r *meeting.Round, i *meeting.Interest) bool {
 // remainingQuorumSentence returns a sentence stating whether a quorum remained
 // without the members who declared an interest.
 func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
-	if !q.IsSimpleCountOfMembers() {
+	switch {
+	case q.IsSimpleCountOfMembers():
+	case q.HasInterested && q.IsKnownNotMet():
+		return w.Localise(lang.Text{"Số còn lại không đủ điều kiện để biểu quyết.", "No quorum remained for a vote."})
+	default:
 		return w.quorumSentences(q)
 	}
+
 	format := lang.Text{
 		"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s).",
 	}
-	if !q.Met {
+	switch {
+	case q.HasInterested:
+		format = lang.Text{
+			"Chỉ còn %s trên %s đơn vị được tham gia, không đủ điều kiện để biểu quyết.",
+			"No quorum remained for a vote: only %s of the %s member(s) could take part.",
+		}
+	case !q.Met:
 		format = lang.Text{
 			"Có mặt %s trên %s đơn vị còn lại, chưa đủ điều kiện tiến hành.",
 			"No quorum remained: %s of the other %s member(s).",
 		}
 	}
 	return w.Localise(format, w.FormatCount(q.Present), w.FormatCount(q.Members))
+}
+
+// endedWithoutQuorumOfAll reports whether the item lacked a quorum at its end, or lacks one now, only because the
+// members with an interest count in the total. The passages on attendance do not report that.
+func (w *writer) endedWithoutQuorumOfAll(it *meeting.Item) bool {
+	if len(it.Spans) == 0 {
+		return false
+	}
+
+	end := it.Spans[len(it.Spans)-1].To
+	if end.IsZero() {
+		end = attendance.DistantFuture
+	}
+	q := w.attendance.QuorumAt(end, it.ID)
+	return q.HasInterested && q.IsKnownNotMet()
 }
 
 // writeMembersPresent writes the names of the members who attended. If they are too many,

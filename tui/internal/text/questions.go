@@ -1,6 +1,9 @@
 package text
 
-import "thuky/meeting/lang"
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
 
 // A ParagraphQuestion holds the words of a question about typed paragraphs.
 type ParagraphQuestion struct {
@@ -58,7 +61,18 @@ var (
 	QuestionHidden    = lang.Text{"Nhấn F9 để đọc phần đã gõ.", "Press F9 to read what you typed."}
 	QuestionLater     = lang.Text{"để sau", "later"}
 	AttendanceChanged = lang.Text{
-		"Điểm danh đã đổi. Hãy xem lại kết quả rồi công bố.", "Attendance has changed. Check the result, then declare it.",
+		"Điểm danh đã đổi. Hãy xem lại số liệu rồi làm tiếp.",
+		"Attendance has changed. Check the figures, then continue.",
+	}
+	TypedAsPresent = lang.Text{"Dòng bạn đã gõ ghi thêm %d có mặt.", "A line that you typed has %d more as present."}
+	TypedAsAbsent  = lang.Text{"Dòng bạn đã gõ ghi thêm %d vắng.", "A line that you typed has %d more as absent."}
+	QuestionWaits  = lang.Text{
+		"Câu hỏi về phần bạn đã gõ chỉ hiện khi đã tắt máy chiếu.",
+		"A question about your text waits until the projector is off.",
+	}
+	BookAwaitsAnswer = lang.Text{
+		"“%s” chưa chọn nhiệm vụ để theo dõi. Hãy mở cuộc họp đó và nhấn F7 để chọn.",
+		"The actions of “%s” have not been chosen. To choose them, open that meeting and press F7.",
 	}
 	ExportAwaitsAnswer = lang.Text{
 		"Phần sau chưa được xác nhận: %s. %s Hãy mở cuộc họp và nhấn F7 để trả lời.",
@@ -67,5 +81,23 @@ var (
 	ExportAwaitsConclusions = lang.Text{
 		"Chưa xuất Thông báo kết luận, vì các đoạn sau chưa được xác nhận: %s. Hãy chọn bằng F7, hoặc thêm --conclusions all|none.",
 		"The notice was not written, because these paragraphs are not confirmed as conclusions: %s. Choose with F7, or add --conclusions all|none.",
+	}
+)
+
+// The question whether members with an interest count in the total for the quorum.
+var (
+	QuorumTotalTitle = lang.Text{"Tính điều kiện tiến hành thế nào?", "Which quorum applies?"}
+	QuorumTotalAsk   = lang.Text{
+		"Người có lợi ích liên quan có tính vào tổng số không?", "Do those with an interest count in the total?",
+	}
+	QuorumTotalFigures = lang.Text{
+		"Nếu có, cần %d trong %d, mà chỉ %d được biểu quyết.", "If so, %d of %d are needed, and only %d can vote.",
+	}
+	QuorumTotalYes = lang.Text{"có: không đủ", "yes: no quorum"}
+	QuorumTotalNo  = lang.Text{"không: vẫn đủ", "no: quorum met"}
+
+	QuorumTotals = map[meeting.QuorumTotal]lang.Text{
+		meeting.AllMembers:        {"kể cả người có lợi ích liên quan", "including those with an interest"},
+		meeting.WithoutInterested: {"không kể người có lợi ích liên quan", "without those with an interest"},
 	}
 )

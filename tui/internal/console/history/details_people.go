@@ -54,6 +54,8 @@ func (d describer) peopleEventDetails(s meeting.Step) *eventDetails {
 			subject: people.MemberName(d.m, b.Unit),
 			extra:   func() string { return ui.JoinParts(ui.OrZero(d.m.Item(b.Item)).Name, d.T(label), b.Nature) },
 		}
+	case meeting.QuorumTotalSet:
+		return &eventDetails{subject: d.T(text.QuorumTotals[b.Total])}
 	case meeting.StayCorrected:
 		return &eventDetails{
 			subject: people.MemberName(d.m, b.Unit),

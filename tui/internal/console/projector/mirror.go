@@ -77,13 +77,26 @@ func (p *Projector) AskIfOff(m *meeting.Meeting, ifStillOn request.Request) requ
 	if !p.outlastsMeeting(m) {
 		return nil
 	}
+	return p.askIfOff(text.ProjectorOffNote, nil, ifStillOn)
+}
 
+// AskIfOffBefore returns a request that handles question, which the room must not see, once the secretary has said
+// that the mirrored projector is off. If only a slide covers this terminal, the request says how to leave it.
+func (p *Projector) AskIfOffBefore(question request.Request) request.Request {
+	if !p.IsMirrored() {
+		return ui.WithContext(func(c *ui.Context) request.Request { return ui.Notify{Text: c.T(text.QuestionHidden)} })
+	}
+	return p.askIfOff(text.QuestionWaits, question, nil)
+}
+
+// askIfOff returns the request of [Projector.AskIfOff], with the given note. ifOff may be nil too.
+func (p *Projector) askIfOff(note lang.Text, ifOff, ifStillOn request.Request) request.Request {
 	// The next meeting inherits the answer, and would not ask after one without a projector.
 	keepAnswer := request.Call(func() { p.open.Answer = string(mirrored) })
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		p.setCovered(true)
-		p.open.offQuestion = dialog.NewConfirm(c.T(text.ProjectorOffAsk), []string{c.T(text.ProjectorOffNote)},
-			c.T(text.ProjectorIsOff), request.Batch{p.choose(noProjector), keepAnswer}).
+		p.open.offQuestion = dialog.NewConfirm(c.T(text.ProjectorOffAsk), []string{c.T(note)},
+			c.T(text.ProjectorIsOff), request.Batch{p.choose(noProjector), keepAnswer, ifOff}).
 			WithNoLabel(text.ProjectorIsOn).OnCancel(ifStillOn).Guarded().NeverRedacted()
 		return openDialog(p.open.offQuestion)
 	})

@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/roster"
+	"thuky/tui/internal/screen/questions"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -70,30 +70,21 @@ type CheckVoters struct {
 func (CheckVoters) IsRequest() {}
 
 // CheckVotersFirst returns a [CheckVoters] request if r depends on the voters of an [UncheckedList], and
-// otherwise nil. form, which may be nil, returns unless r is recorded.
-func CheckVotersFirst(c *ui.Context, r ui.Record, form dialog.Dialog) request.Request {
+// otherwise nil. back, which may be nil, follows unless r is recorded.
+func CheckVotersFirst(c *ui.Context, r ui.Record, back request.Request) request.Request {
 	isAtConsole := c.Meeting != nil && !c.IsPast && c.Device == ""
 	if !isAtConsole || r.Automatic || !AwaitsVoters(c) {
 		return nil
 	}
 
 	dependsOnVoters := func(b meeting.Body) bool {
-		switch b.(type) {
-		case meeting.ItemBegun: // the opening fixes the list, but a page opens while the secretary types
+		if _, isBegun := b.(meeting.ItemBegun); isBegun { // a page opens while the secretary types
 			return c.Meeting.Phase() == meeting.Planned && !c.Meeting.HasOpenAgenda()
-		case meeting.RoundOpened, meeting.RoundDeclared, meeting.ResultStated, meeting.UnopposedDeclared,
-			meeting.PledgeSigned, meeting.Closed:
-			return true
 		}
-		return false
+		return questions.ReadsAttendance(c, b)
 	}
 	if !slices.ContainsFunc(r.Bodies, dependsOnVoters) {
 		return nil
 	}
-
-	check := CheckVoters{Then: r}
-	if form != nil {
-		check.Back = ui.BuildDialog(func() dialog.Dialog { return form })
-	}
-	return check
+	return CheckVoters{Then: r, Back: back}
 }

@@ -2,11 +2,13 @@ package questions
 
 import (
 	"slices"
+	"strconv"
 
 	"thuky/meeting"
 	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -45,7 +47,27 @@ func disagreesWithRoll(m *meeting.Meeting, key meeting.EntryKey) bool {
 	if len(lines) == 0 || isStatedInFull || m.OutermostConfidentialItem(m.SectionOf(key).AgendaItemID()) != nil {
 		return false
 	}
-	return label.Unrecorded(m, label.ReadDetail(m, key, lines[0], func() meeting.ID { return "newcomer" })) != nil
+	return unrecordedPeople(m, key, lines[0]) != nil
+}
+
+// unrecordedPeople returns the people whose attendance the line with the given key and words would change.
+func unrecordedPeople(m *meeting.Meeting, key meeting.EntryKey, words string) []meeting.NamedPerson {
+	count := 0
+	newID := func() meeting.ID { count++; return meeting.ID("newcomer" + strconv.Itoa(count)) }
+	return label.Unrecorded(m, label.ReadDetail(m, key, words, newID))
+}
+
+// describeRoll returns a sentence that says how the lines of one list would change the attendance. It
+// names nobody, so the room may read it.
+func describeRoll(c *ui.Context, lines []Paragraph) string {
+	changes := 0
+	for _, p := range lines {
+		changes += len(unrecordedPeople(c.Meeting, p.Key, p.Text))
+	}
+	if lines[0].Key.Detail() == meeting.PresentDetail {
+		return c.T(text.TypedAsPresent, changes)
+	}
+	return c.T(text.TypedAsAbsent, changes)
 }
 
 // IsDoubtfulRoll reports whether the entry with the given key is a line about attendance that awaits an answer.
@@ -61,7 +83,7 @@ func IsDoubtfulRoll(m *meeting.Meeting, key meeting.EntryKey) bool {
 // AcceptRoll returns a request that answers yes to the question about the line with the given key, if it is open.
 func AcceptRoll(key meeting.EntryKey) ui.WithContext {
 	return func(c *ui.Context) request.Request {
-		for _, q := range Open(c.Meeting, Declaring) {
+		for _, q := range Open(c.Meeting, Attendance) {
 			if slices.ContainsFunc(q.Paragraphs, func(p Paragraph) bool { return p.Key == key }) {
 				return q.record(c, slices.Repeat([]bool{true}, len(q.Paragraphs)), nil)
 			}

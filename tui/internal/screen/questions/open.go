@@ -1,9 +1,10 @@
 // Package questions asks the secretary about typed paragraphs that record nothing until she answers: a line
 // that disagrees with the attendance, a date below the title, the paragraphs of an address, and the text under
-// a concluding heading.
+// a concluding heading. It also asks whether members with an interest count in the total for the quorum.
 //
 // [Open] derives the questions from the record, so they outlast a restart, and lapse if the text is corrected.
-// [Before] asks them, and is the only way past them. Its stories are in package typing, under story.
+// [Before] and its like ask them, and are the only ways past them. A question that must
+// quote the secretary waits while the room watches. The stories are in package typing, under story.
 package questions
 
 import (
@@ -20,10 +21,10 @@ type Doubts []meeting.ParagraphDoubt
 
 // The doubts that each step must wait for.
 var (
-	Declaring = Doubts{meeting.AttendanceDoubt}
-	Closing   = Doubts{meeting.AttendanceDoubt, meeting.DateDoubt, meeting.ActionDoubt} // also before any export
-	Notice    = Doubts{meeting.NoticeDoubt}                                             // before that is exported
-	Signing   = slices.Concat(Closing, Notice)                                          // also before a handover
+	Attendance = Doubts{meeting.AttendanceDoubt}
+	Closing    = Doubts{meeting.AttendanceDoubt, meeting.DateDoubt, meeting.ActionDoubt} // also before any export
+	Notice     = Doubts{meeting.NoticeDoubt}                                             // before that is exported
+	Signing    = slices.Concat(Closing, Notice)                                          // also before a handover
 )
 
 // A Paragraph is typed text that a question is about.

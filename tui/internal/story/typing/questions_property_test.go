@@ -50,7 +50,7 @@ func wantNothingPastQuestion(s *story.Story, checked int) int {
 		var doubts questions.Doubts
 		switch step.Body.(type) {
 		case meeting.RoundDeclared, meeting.ResultStated, meeting.UnopposedDeclared:
-			doubts = questions.Declaring
+			doubts = questions.Attendance
 		case meeting.Closed:
 			doubts = questions.Closing
 		case meeting.MinutesSigned:

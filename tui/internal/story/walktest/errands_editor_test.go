@@ -71,7 +71,7 @@ func editorErrands(t *testing.T) []scenario {
 		errand("editorpane.OfferToTidyPunctuation", storytest.AtReport(), pressing("đ/c Mận đề nghị rà soát"),
 			giving(text.TidyName)),
 		errand("editorpane.OfferOwners", unowned, reachOwners),
-		errand("questions.Choose", directing, address),
+		errand("questions.newChoice", directing, address),
 		errand("questions.chooseSome", directing, address, pressing("ctrl+e")),
 		errand("notes.AskIfCutShort", committee, pressing("// he is away"), restarting),
 		errand("editorpane.askWhereAddressBegins", storytest.AtItemOfType(meeting.Directing, "Chỉ đạo"),

@@ -65,7 +65,8 @@ func agendaErrands() []scenario {
 		errand("projector.secondScreenInstructions", story.Begun(5, 5),
 			func(s *story.Story) { s.SetUpProjector(text.ProjectorSecond) }).
 			with(func(o *tui.Options) { o.RoomPage = roomPage{} }),
-		errand("projector.AskIfOff", story.Begun(5, 5), mirroring, pressing("f8", "enter"), nextDay, restarting),
+		errand("questions.askAboutQuorum", withInterestsOfThree(), pressing("f5")),
+		errand("projector.askIfOff", story.Begun(5, 5), mirroring, pressing("f8", "enter"), nextDay, restarting),
 	}
 }
 
@@ -214,4 +215,13 @@ func countedUnderTwoThirds(t *testing.T) []meeting.Body {
 		h.Record(meeting.PaperSealed{Round: "r1", Marks: story.Marks(map[bool]string{true: "a-", false: "-a"}[i < 7])})
 	}
 	return eventsOf(h)
+}
+
+// withInterestsOfThree returns a conference of five, in whose running item three members have an interest.
+func withInterestsOfThree() []meeting.Body {
+	bodies := story.Begun(5, 5)
+	for _, id := range storytest.MarkPresent(3).Units {
+		bodies = append(bodies, meeting.InterestDeclared{Unit: id, Item: story.ItemID(1)})
+	}
+	return bodies
 }

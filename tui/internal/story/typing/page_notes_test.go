@@ -100,6 +100,6 @@ func TestNotes_TickedActionIsDone(t *testing.T) {
 func TestNotes_AskAboutSeveralNamesInListItem(t *testing.T) {
 	s := pasteNotes(t, "Attendees:\n- Ann, Boris, Cleo\nAlso there:\n- Dev Shah").Press("3/11/2020", "enter")
 	s.Press("n").Want("People: 1", "If it lists several")
-	s.Press("7", "end", "7").Want("People: 4")
+	s.Press("7", "end", "7").Want("People: 3", "It is only printed.") // text parts him from the roll
 	s.Press("enter").WantNot("Present: Dev")
 }

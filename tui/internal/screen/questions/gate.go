@@ -128,7 +128,7 @@ func gateOfAction(act ui.Action) gate {
 	case due.PutMotion, due.OpenVote, due.DeclareElected, due.IssuePapers, due.CountVotes, due.DeclareResult,
 		due.SettleSeats:
 		return votingGate()
-	case due.MeetQuorum, due.NameHeads, due.SignPledge, due.MarkAbsent:
+	case due.MeetQuorum, due.SignPledge, due.MarkAbsent:
 		return attendanceGate()
 	case due.NoteItem:
 		if step.Item.Type == meeting.LastTime && !act.TakesText { // F4 offers their approval

@@ -11,8 +11,13 @@ import (
 	"thuky/tui/internal/text"
 )
 
+// halfYearly returns a running conference that is asked for the date of the next one.
+func halfYearly() []meeting.Body {
+	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Settings.Every = meeting.HalfYearly })
+}
+
 func TestClosing_AsksForDateOfNextMeeting(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f8")
+	s := story.Open(t, halfYearly()).Press("f8")
 	s.Want("Lần sau họp ngày nào?")
 	s.WantNoEvents(func() { s.Press("1/12/2020", "enter") })
 	s.WantError(dates.ErrNextDateTooEarly, "1/12/2020")
@@ -38,7 +43,7 @@ func TestClosing_StrayDigitDoesNotClose(t *testing.T) {
 }
 
 func TestClosing_DateOfNextMeetingIsOptional(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f8", "enter")
+	s := story.Open(t, halfYearly()).Press("f8", "enter")
 	s.Assert(s.M().Finishing() && s.M().NextDate == meeting.NextDate{}, "the next date is %+v", s.M().NextDate)
 	s.Find("ngay hop lan sau")
 	s.Fill("30/6")

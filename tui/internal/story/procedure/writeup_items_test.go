@@ -137,7 +137,7 @@ func TestNewMeeting_TakesYearFromDate(t *testing.T) {
 
 func TestWriteUp_NextDateKeepsTickedItems(t *testing.T) {
 	t.Parallel()
-	s := openWriteUp(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(4)}))
+	s := openWriteUp(t, append(halfYearly(), meeting.ItemBegun{Item: story.ItemID(4)}))
 	s.Press("f8", "space", "enter", "10/12", "enter", "enter")
 	s.WantText(text.WriteUpClosed)
 	s.Assert(s.M().Item(story.ItemID(2)).State() == meeting.ItemDone, "the ticked item did not take place")

@@ -97,7 +97,8 @@ func TestStrip_HasAlertOnceAndWhole(t *testing.T) {
 
 func TestStrip_CloseAsksRoomForNoDate(t *testing.T) {
 	t.Parallel()
-	s := openInLargeFont(t, story.Begun(5, 5)).Press("f4", "Tổ báo cáo xong", "f8")
+	monthly := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Settings.Every = meeting.Monthly })
+	s := openInLargeFont(t, monthly).Press("f4", "Tổ báo cáo xong", "f8")
 	s.WantNot("họp ngày nào")
 
 	s.Press("20/12/2099", "f4")

@@ -159,7 +159,8 @@ func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "down", "enter", "f4", "ctrl+r")
 	s.Press("Hai", "enter", "enter", "Ba", "f4")
-	s.GoTo(ui.DecisionsScreen).Press("right", "right", "Bốn", "enter", "Năm", "f4", "f7", "ctrl+y")
+	s.GoTo(ui.DecisionsScreen).Press("right", "right", "Bốn", "enter", "Năm", "f4")
+	s.Press("f7", "enter", "ctrl+y", "ctrl+y") // the projector is off, and all are actions
 	s.Assert(slices.Equal(directionTexts(s), strings.Fields("Một Hai Ba Bốn Năm")), "recorded %q", directionTexts(s))
 }
 

@@ -170,6 +170,6 @@ func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter")
 	s.Press("end").WantStrip("Cứ gõ: mỗi ý kiến chỉ đạo một đoạn")
 	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "esc").WantNot("mới thi đua", "điển hình")
-	s.Press("f7", "ctrl+y")
+	s.Press("f7", "enter", "ctrl+y", "ctrl+y") // the projector is off, and all are actions
 	s.Assert(len(s.M().Actions) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Actions)
 }

@@ -99,7 +99,7 @@ func TestTwoBoxPaper_Keys(t *testing.T) {
 		"2 2":             "dadd",
 		"2 2 1":           "aadd",
 		"/ ctrl+z 1":      "addd",
-		"1 / 1 2":         "aa--",
+		"1 / space 1 2":   "aa--",
 		"ctrl+a / 2":      "-a--",
 		"/ tab 5 enter 2": "-a--",
 	} {

@@ -33,6 +33,20 @@ func TestPaperEntry_TenNamesTakeOnlyPrintedNumbers(t *testing.T) {
 	}
 }
 
+func TestPaperEntry_SignBetweenNumbersIsRefused(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter")
+	for _, refused := range []string{"2-3-4", "1.2.3", "1.2.3.", "2 - 3", "1/2", "=2-3"} {
+		s.WantNoEvents(func() { typeLines(s, refused) })
+		s.WantMessage(text.SignBetweenNumbers[lang.Vietnamese])
+		s.Press("esc")
+	}
+
+	typeLines(s, "1+2", "2- 3", "12-3-", "1 3.")
+	wantPapers(s, s.M().Round("r1").Papers, "aadd", "ddad", "addd", "ad-d")
+
+	s.WantNoEvents(func() { typeLines(s.Press("pgup"), "1+2") }) // there, + changes a mark
+}
+
 // randomNumbers returns a line of numbers for a ballot paper with so many names. It may have slips: numbers
 // that run together, repeat, or are not on the paper.
 func randomNumbers(random *rand.Rand, names int) (typed string) {
@@ -70,6 +84,8 @@ func numbersAsRead(typed string, names int) (numbers []int) {
 type typedPaper struct {
 	line  string
 	marks tally.Marks // nil if the line must be refused
+
+	mayBeRefused bool
 }
 
 // randomPaperByNumbers returns a line that lists the marked names of r.
@@ -92,6 +108,23 @@ func randomPaperByNumbers(random *rand.Rand, r *meeting.Round, l lang.Lang) type
 		if keys.NoRepeats {
 			p.marks[number-1] = tally.MarkForGradeOrRank(i + 1)
 		}
+	}
+	return p
+}
+
+// randomPaperWithSigns returns a line whose numbers are separated by a sign, which may also end it. The line
+// must be refused, or mark the same names as with spaces.
+func randomPaperWithSigns(random *rand.Rand, r *meeting.Round, l lang.Lang) typedPaper {
+	p := randomPaperByNumbers(random, r, l)
+	numbers := strings.FieldsFunc(p.line, func(r rune) bool { return r == ' ' || r == ',' })
+	if len(numbers) < 2 {
+		return p
+	}
+
+	separators := []string{"-", ".", " - ", " . ", "--", "/", "*", "+"}
+	p.line, p.mayBeRefused = strings.Join(numbers, separators[random.IntN(len(separators))]), true
+	if random.IntN(3) == 0 && !strings.Contains(p.line, "+") {
+		p.line += "."
 	}
 	return p
 }
@@ -142,7 +175,7 @@ func TestPaperEntry_LineIsRefusedOrMarksNumbersAsRead(t *testing.T) {
 			t.Run(fmt.Sprintf("%d names, type %d", names, i), func(t *testing.T) {
 				random, l := rand.New(rand.NewPCG(uint64(seed), uint64(i))), bothLanguages[seed%2]
 				s := atLongPaper(t, paperType, names, l)
-				for range 4 {
+				for range 8 {
 					checkRandomPaper(s, random, l)
 				}
 			})
@@ -160,6 +193,8 @@ func checkRandomPaper(s *story.Story, random *rand.Rand, l lang.Lang) {
 		p = randomGradedPaper(random, r)
 	case keys.Amounts: // votes are typed in a form, so numbers mark nothing
 		p.line = randomNumbers(random, len(r.Candidates))
+	case random.IntN(2) == 0:
+		p = randomPaperWithSigns(random, r, l)
 	default:
 		p = randomPaperByNumbers(random, r, l)
 	}
@@ -167,7 +202,7 @@ func checkRandomPaper(s *story.Story, random *rand.Rand, l lang.Lang) {
 	before := len(r.Papers)
 	s.Type(p.line)
 	added := s.Press("enter").M().Round("r1").Papers[before:]
-	if p.marks == nil {
+	if p.marks == nil || (p.mayBeRefused && len(added) == 0) {
 		s.Assert(len(added) == 0 && s.App.Controls().Refusal() != "", "%q is not refused, and gives %v", p.line, added)
 		s.Press("esc")
 		return

@@ -13,9 +13,11 @@ import (
 // Enter opens a vote, and in a roll call, a poll or a consensus it also answers in favour.
 // Such a vote therefore opens with nobody selected, and the first Enter only starts it.
 
-// awaitsStart reports whether Enter would start the vote r instead of answering.
+// awaitsStart reports whether Enter would start the vote r instead of answering. After the number of a
+// card it always answers, even in a finished poll that has had no other key, as in a correction.
 func (v *Screen) awaitsStart(c *ui.Context, r *meeting.Round) bool {
-	if !v.justOpened || r == nil || r.State != meeting.Open || r.Method.Secret() {
+	isUntouched := v.justOpened && v.poll.typed == ""
+	if !isUntouched || r == nil || r.State != meeting.Open || r.Method.Secret() {
 		return false
 	}
 	enter, _ := ui.FindAction(v.viewActions(c, r), "enter")

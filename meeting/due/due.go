@@ -417,6 +417,7 @@ func stepsToElect(m *meeting.Meeting, b meeting.PlanRow) stepList {
 		return steps
 	}
 	switch last := m.LastRound(t); {
+	case last != nil && last.ChosenForNext != nil && len(m.NextChoices(t).Methods) > 0: // a further round follows
 	case last != nil && !last.Renominates():
 		return append(steps, Step{Duty: SettleSeats, Election: t, Round: last})
 	case m.CanDeclareUnopposed(t) && m.SheetOf(t) == nil:

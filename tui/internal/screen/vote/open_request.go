@@ -19,7 +19,7 @@ func Start(c *ui.Context, r ui.StartVote) request.Request {
 		return request.Error{Err: err}
 	}
 	if !r.IsMethodChosen || t.Rule.Method.Secret() {
-		return openStartForm(t, StartForm(c, t))
+		return openStartForm(t, startForm(c, t, r.IsMethodChosen))
 	}
 
 	answers := startAnswers{NewElection: t.NewElection, round: c.NewID()}

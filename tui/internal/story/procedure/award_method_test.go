@@ -233,7 +233,7 @@ func TestAward_HandsCarryOverUnlessItemOrParentNamesBallot(t *testing.T) {
 func TestAward_FormThatMovesItSavesMethodShown(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end",
-		"1. Bình xét đề nghị tặng 01 Giấy khen", "2. Biểu quyết các nội dung", "3. Lấy ý kiến bằng giơ tay").Begin(1)
+		"1. Bình xét đề nghị tặng 01 Giấy khen", "2. Biểu quyết các nội dung", "3. Lấy ý kiến (giơ tay)").Begin(1)
 	moveTo := func(item string) *story.Story {
 		s := inVietnamese(h.Open())
 		s.Find("sua danh hieu")

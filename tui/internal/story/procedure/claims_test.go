@@ -26,7 +26,7 @@ func TestAward_VotedByHandsReachesProposal(t *testing.T) {
 	t.Parallel()
 	h := storytest.PasteAgenda(t, lang.Vietnamese, "year-end", "1. Khai mạc",
 		"2. Thông qua tiêu chí xét công nhận Chiến sĩ thi đua",
-		"3. Biểu quyết đề nghị công nhận Tập thể Lao động tiên tiến (01 đơn vị; giơ tay)", "4. Bế mạc")
+		"3. Biểu quyết đề nghị công nhận Tập thể Lao động tiên tiến (01 đơn vị) (giơ tay)", "4. Bế mạc")
 	if len(h.M.ElectionsInUse()) != 1 || len(h.M.PlannedMotions(h.M.Items[1])) != 1 {
 		t.Fatalf("the plan is %v, want a motion and an award", h.M.Plan())
 	}

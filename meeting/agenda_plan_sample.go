@@ -1,9 +1,37 @@
 package meeting
 
-import "slices"
+import (
+	"slices"
 
-// A standard meeting type gives its elections and awards some seats. This file tracks whether the
-// secretary has confirmed them. It marks [DefaultElections] for the item of the vote.
+	"thuky/meeting/lang"
+)
+
+// This file tracks whether the secretary has confirmed the seats of an election or award. For those that a
+// standard meeting type gave, it marks [DefaultElections] for the item of the vote. For those that a revised
+// heading contradicts, it marks [DefaultSeats].
+
+// HasSeatsInDoubt reports whether a revised heading contradicts the seats of t, and the secretary has not confirmed
+// or changed them since. Until she does, t has no vote and no ballot paper.
+func (t *Election) HasSeatsInDoubt() bool { return t.hasSeatsInDoubt }
+
+// EventToDoubtSeats returns the event payload after which [Election.HasSeatsInDoubt] is true.
+func (t *Election) EventToDoubtSeats() DefaultsMarked {
+	return DefaultsMarked{Proposed: []Default{DefaultSeats}, Of: t.ID}
+}
+
+// EventToKeepSeats returns the event payload after which [Election.HasSeatsInDoubt] is false.
+func (t *Election) EventToKeepSeats() DefaultsMarked {
+	return DefaultsMarked{Confirmed: []Default{DefaultSeats}, Of: t.ID}
+}
+
+var errSeatsInDoubt = newUserError("the seats are to be confirmed", lang.Text{
+	"Tên mục đã sửa ghi chỉ tiêu khác cho %v. Hãy xác nhận chỉ tiêu trước.",
+	"The revised heading has other seats for %v. Confirm their number first.",
+})
+
+func (t *Election) checkSeatsNotInDoubt() error {
+	return refuseIf(t.hasSeatsInDoubt, errSeatsInDoubt, t.Name)
+}
 
 // HasSampleSeats reports whether only the meeting type gave t its seats, so that the secretary should
 // confirm them before its vote. That is so for an award of the sample agenda, and after [Meeting.EventToProposeSeats].
@@ -39,14 +67,18 @@ func (m *Meeting) EventToProposeSeats(t *Election) (_ DefaultsMarked, ok bool) {
 }
 
 // EventsToConfirmSeats returns the event payloads that settle the seats of t, for which
-// [Meeting.HasSampleSeats] is true.
-func (m *Meeting) EventsToConfirmSeats(t *Election, seats int) []Body {
-	confirmed := DefaultsMarked{Confirmed: []Default{DefaultElections}, Of: m.ItemForElection(t.ID)}
-	if seats == t.Rule.Quota {
-		return []Body{confirmed}
+// [Meeting.HasSampleSeats] or [Election.HasSeatsInDoubt] is true.
+func (m *Meeting) EventsToConfirmSeats(t *Election, seats int) (bodies []Body) {
+	if seats != t.Rule.Quota {
+		bodies = append(bodies, t.EventToSetSeats(seats))
+	} else if t.hasSeatsInDoubt {
+		bodies = append(bodies, t.EventToKeepSeats())
 	}
-	confirmed.With = true
-	return []Body{t.EventToSetSeats(seats), confirmed}
+	if m.HasSampleSeats(t) {
+		item := m.ItemForElection(t.ID)
+		bodies = append(bodies, DefaultsMarked{Confirmed: []Default{DefaultElections}, Of: item, With: bodies != nil})
+	}
+	return bodies
 }
 
 // EventToSetSeats returns the event payload that gives t the number of seats.

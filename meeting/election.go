@@ -62,6 +62,8 @@ type Election struct {
 	byVotes []ID   // see nomineesByVotes
 
 	vacancy *Vacancy // see Meeting.Vacancy
+
+	hasSeatsInDoubt bool // see HasSeatsInDoubt
 }
 
 // ListChange is one change in the history of a list of nominees. Body is the
@@ -217,6 +219,7 @@ func (b ElectionChanged) apply(m *Meeting, _ Event) {
 	if t.From != b.From {
 		t.Nominees, t.ListChanges, t.Closed = nil, nil, false
 	}
+	t.hasSeatsInDoubt = t.hasSeatsInDoubt && b.Rule.Quota == t.Rule.Quota
 	t.NewElection = b.NewElection
 	m.refreshNomineesFromWinners()
 }

@@ -32,6 +32,10 @@ const (
 	DefaultAbstentions    Default = "abstentions"     // those who raised no hand for or against abstained
 )
 
+// DefaultSeats is the default of one election or award whose heading was revised: it keeps its number of seats.
+const DefaultSeats Default = "seats"
+
+// defaults lists those that can be marked for a whole meeting.
 var defaults = []Default{
 	DefaultQuorum, DefaultMembership, DefaultAttachments, DefaultElections, DefaultAgenda,
 	DefaultUnexcused, DefaultPapersIssued, DefaultPapersReturned, DefaultSecrecy, DefaultAbstentions, DefaultTotal,
@@ -209,7 +213,7 @@ func (d Default) isEnteredBy(b Body, of ID) bool {
 type DefaultsMarked struct {
 	Proposed  []Default `json:"proposed,omitempty"`
 	Confirmed []Default `json:"confirmed,omitempty"`
-	Of        ID        `json:"of,omitempty"`   // a member, vote or item; empty for the whole meeting
+	Of        ID        `json:"of,omitempty"`   // a member, vote, election or item; empty for the whole meeting
 	With      bool      `json:"with,omitempty"` // it is undone together with the previous event
 
 	// Explicit means that only the secretary confirms the quorum and the membership, by entering
@@ -217,12 +221,15 @@ type DefaultsMarked struct {
 	Explicit bool `json:"explicit,omitempty"`
 }
 
-var _ = registerEvent[DefaultsMarked]("defaults-marked/2", "defaults-marked/3", "defaults-marked/4")
+var _ = registerEvent[DefaultsMarked](
+	"defaults-marked/2", "defaults-marked/3", "defaults-marked/4", "defaults-marked/5")
 
 // Kind returns the name and version of the event in the record. Version 2 adds
-// DefaultAbstentions, version 3 DefaultTotal, and version 4 Explicit.
+// DefaultAbstentions, version 3 DefaultTotal, version 4 Explicit, and version 5 DefaultSeats.
 func (b DefaultsMarked) Kind() string {
 	switch {
+	case b.marks(DefaultSeats):
+		return "defaults-marked/5"
 	case b.Explicit:
 		return "defaults-marked/4"
 	case b.marks(DefaultTotal):
@@ -239,6 +246,10 @@ func (b DefaultsMarked) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b DefaultsMarked) check(m *Meeting, _ time.Time) error {
 	marked := slices.Concat(b.Proposed, b.Confirmed)
+	if slices.Equal(marked, []Default{DefaultSeats}) {
+		return refuseIf(m.Election(b.Of) == nil, ErrUnknown, b.Of)
+	}
+
 	for _, d := range marked {
 		if err := checkOneOf(d, defaults...); err != nil {
 			return err
@@ -254,6 +265,9 @@ func (b DefaultsMarked) apply(m *Meeting, _ Event) {
 	m.defaultMarks = append(m.defaultMarks, b)
 	if r := m.Round(b.Of); r != nil && b.marks(DefaultAbstentions) {
 		r.AbstentionsUnstated = !slices.Contains(b.Confirmed, DefaultAbstentions)
+	}
+	if t := m.Election(b.Of); t != nil && b.marks(DefaultSeats) {
+		t.hasSeatsInDoubt = slices.Contains(b.Proposed, DefaultSeats)
 	}
 }
 

@@ -293,6 +293,7 @@ func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
 	return firstError(
 		refuseIf(t.GivesEveryCandidateAGrade(), ErrRatesOnly),
 		err,
+		t.checkSeatsNotInDoubt(),
 		refuseIf(b.Seats != next.Seats || !slices.Equal(b.Candidates, next.Candidates), ErrBallot),
 		refuseIf(b.Seats > 0 && len(b.Winners) > b.Seats, ErrTooManyWinners, len(b.Winners), b.Seats),
 		checkUniqueNames(next.Candidates),
@@ -542,6 +543,7 @@ func (b UnopposedDeclared) check(m *Meeting, at time.Time) error {
 		m.checkRunning(at),
 		err,
 		m.checkQuorum(),
+		t.checkSeatsNotInDoubt(),
 		t.checkUnopposed(next),
 		refuseIf(!reflect.DeepEqual(b, given), ErrBallot),
 		checkUniqueNames(next.Candidates),

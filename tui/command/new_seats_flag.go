@@ -173,7 +173,7 @@ func suggestedSeats(m *meeting.Meeting, row meeting.PlanRow) int {
 
 	titles := agendaedit.TitlesOf(m, m.Item(row.Item))
 	others := slices.DeleteFunc(m.Plan(), func(p meeting.PlanRow) bool { return p == row })
-	offer := meeting.PlanRow{Type: meeting.Balloting, Offer: nameAsIn(titles, t.Name), Item: row.Item}
+	offer := meeting.PlanRow{Type: meeting.Balloting, Offer: agendaedit.NameAsIn(titles, t.Name), Item: row.Item}
 	seats, _ := agendaedit.ProposeSeats(m, others, offer, titles)
 
 	// In "Bình xét Cờ thi đua (13 đơn vị)", the number may be that of the voters.
@@ -181,16 +181,4 @@ func suggestedSeats(m *meeting.Meeting, row meeting.PlanRow) int {
 		return 0
 	}
 	return seats
-}
-
-// nameAsIn returns the longest start of the name of an election that occurs in titles, such as "Cờ thi đua"
-// for "Cờ thi đua của Bộ". It returns election if titles have none.
-func nameAsIn(titles []string, election string) string {
-	words := strings.Fields(election)
-	for n := len(words); n > 0; n-- {
-		if start := strings.Join(words[:n], " "); name.HasPhrase(name.Search, strings.Join(titles, "; "), start) {
-			return start
-		}
-	}
-	return election
 }

@@ -34,8 +34,8 @@ type ballotPaper struct {
 }
 
 // ballotPapersOf returns a ballot paper for each election or award that is
-// decided by secret ballot, unless it was set aside before any vote. After the
-// meeting has closed, it returns a ballot paper for each secret vote that is not void.
+// decided by secret ballot, unless it was set aside before any vote, or its seats are in doubt.
+// After the meeting has closed, it returns a ballot paper for each secret vote that is not void.
 func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
 	for _, t := range m.ElectionsInUse() {
 		if m.Phase() == meeting.Ended {
@@ -47,7 +47,8 @@ func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
 			continue
 		}
 		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
-		if s, secret := currentBallotPaper(m, t); secret && !setAside {
+		isInDoubt := slices.ContainsFunc(append(m.SheetOf(t), t), (*meeting.Election).HasSeatsInDoubt)
+		if s, secret := currentBallotPaper(m, t); secret && !setAside && !isInDoubt {
 			out = append(out, s)
 		}
 	}

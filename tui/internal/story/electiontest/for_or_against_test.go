@@ -100,10 +100,10 @@ func (c slate) typePapers(_ contest, s secretary) {
 		typed := ""
 		for i, sign := range signs {
 			if sign != '.' {
-				typed += strconv.Itoa(i+1) + strings.Trim(string(sign), "+")
+				typed += strconv.Itoa(i+1) + strings.Trim(string(sign), "+") + " "
 			}
 		}
-		s.line(typed)
+		s.line(strings.TrimSpace(typed))
 		s.wantNoShare()
 	}
 }

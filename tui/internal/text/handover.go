@@ -33,7 +33,7 @@ var (
 		"This file has only the public documents, and opens without thuky. It has no files that you edited by hand.",
 	}
 	BookAwaitsAnswer = lang.Text{
-		"“%s” còn câu hỏi chưa trả lời. Hãy mở cuộc họp đó, nhấn F7 để trả lời, rồi bàn giao lại.",
-		"“%s” has a question for you. Open that meeting, press F7 to answer, and then hand over again.",
+		"“%s” còn câu hỏi chưa trả lời. Hãy mở cuộc họp đó, nhấn F7 để trả lời, rồi thử lại.",
+		"“%s” has a question for you. Open that meeting, press F7 to answer, and then try again.",
 	}
 )

@@ -70,10 +70,6 @@ var (
 		"Câu hỏi về phần bạn đã gõ chỉ hiện khi đã tắt máy chiếu.",
 		"A question about your text waits until the projector is off.",
 	}
-	BookAwaitsAnswer = lang.Text{
-		"“%s” chưa chọn nhiệm vụ để theo dõi. Hãy mở cuộc họp đó và nhấn F7 để chọn.",
-		"The actions of “%s” have not been chosen. To choose them, open that meeting and press F7.",
-	}
 	ExportAwaitsAnswer = lang.Text{
 		"Phần sau chưa được xác nhận: %s. %s Hãy mở cuộc họp và nhấn F7 để trả lời.",
 		"This text awaits your answer: %s. %s To answer, open the meeting and press F7.",

@@ -33,6 +33,9 @@ func MarkedNonVoters(m *meeting.Meeting, plan roster.Plan) map[int]string {
 		} else if slices.ContainsFunc(e.Changes, func(c roster.Change) bool { return c.Field == roster.Office }) {
 			mark = known.of(e.Representative.Office)
 		}
+		if mark == "" && e.State != roster.Refused && e.HasRemarkInOffice && !e.NoVote {
+			mark = known.of(e.Remark)
+		}
 
 		if mark != "" {
 			marks[e.Line] = mark

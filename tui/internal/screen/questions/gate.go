@@ -168,6 +168,11 @@ func reportChange(c *ui.Context) request.Request {
 	return ui.Notify{Text: c.T(text.AttendanceChanged)}
 }
 
+// ReadsAttendance reports whether recording b depends on who is present, or on who has a vote.
+func ReadsAttendance(c *ui.Context, b meeting.Body) bool {
+	return slices.Contains(gateOfEvent(c, b).doubts, meeting.AttendanceDoubt)
+}
+
 // gateOfEvent returns the gate that stands before recording b. The single papers, cards and answers of a
 // count have none, because the secretary enters them blind. The declaration of their result has one.
 func gateOfEvent(c *ui.Context, b meeting.Body) gate {

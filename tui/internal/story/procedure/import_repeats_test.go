@@ -123,3 +123,9 @@ func TestListPreview_MirrorHidesQuestionAboutGuests(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4").WantNot("Đài Mây") })
 	s.Press("f9").Want("Nhóm này", "Đài Mây")
 }
+
+func TestNewerList_AsksAboutOfficeThatBecameNonVoting(t *testing.T) {
+	s := submitFirstList(t, lang.English, "board", "Ada Reed, Chair", "Ben Holt, Treasurer")
+	previewListFile(s, "Name|Position", "Ada Reed|Chair", "Ben Holt|Treasurer (non-voting)")
+	s.Press("f4").Want("Are these members with a vote?", "Ben Holt")
+}

@@ -186,7 +186,7 @@ func (s *session) enterBoxes(pile []*vote, marks []int) {
 	s.typeNumbersOf(marks, inFavour)
 	for i, mark := range marks {
 		if mark == exception {
-			s.write("%d%s", i+1, key)
+			s.write("%d%s ", i+1, key)
 		}
 	}
 }

@@ -65,7 +65,7 @@ func TestActionQuestion_HoldsBackTablesOfMinuteBook(t *testing.T) {
 	t.Parallel()
 	s := closedBeforeTheRoom(t).Press("f9", "ctrl+y")
 	s.Restart(inEnglish, story.StartAtHome)
-	s.Press("f7", "enter").Want("have not been chosen")
+	s.Press("f7", "enter").Want("has a question for you")
 }
 
 func TestActionQuestion_LateAnswerReachesNextMeeting(t *testing.T) {

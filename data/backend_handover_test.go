@@ -79,8 +79,10 @@ func TestTakeOver_OlderFileReturnsNoConfidentialText(t *testing.T) {
 
 func wantOnlyEditedPacked(t *testing.T, be Backend, edited, outdated string) {
 	t.Helper()
-	file, err := be.HandOver("demo", func(int, int) {})
-	must(t, err)
+	file, warning := be.HandOver("demo", func(int, int) {}) // it names the file that moved
+	if file == "" {
+		t.Fatal(warning)
+	}
 
 	z, err := zip.OpenReader(file)
 	must(t, err)

@@ -348,7 +348,11 @@ func TestTakeBack_UndoesOwnActionOnEachMachine(t *testing.T) {
 				}
 				continue
 			}
-			never, left := d.r.replayWithout(d.r.m.Together(last)), d.r.m.Without(last)
+			left := d.r.m.Without(last)
+			never := left
+			if !left.IsEnteredAfterMeeting() { // a write-up gives the earlier events times at which some were impossible
+				never = d.r.replayWithout(d.r.m.Together(last))
+			}
 			d.r.do(b)
 			wantSameState(t, d.r.m, never)
 			wantSameState(t, d.r.m, left)

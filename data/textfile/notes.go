@@ -109,8 +109,8 @@ func (b *builder) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 	lines := splitLines(spans)
 	for i := 0; i < len(lines); i++ {
 		line, text := lines[i], markup.Text(lines[i])
-		isKept := b.notes != nil && isPrivate(text)
-		if mayWrapNote(text) {
+		isKept := b.notes != nil
+		if isPrivate(text) {
 			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0, isKept); i++ {
 				text += " " + plainText(lines[i+1])
 			}
@@ -158,7 +158,7 @@ func (b *builder) takePrivateLines(markdown string) string {
 			b.setAside(placedLine{rest.Len(), strings.TrimSpace(note)})
 			endsComment := strings.Contains(note, "-->")
 			if endsComment && strings.Count(rest.String(), "<!--") > strings.Count(rest.String(), "-->") {
-				rest.WriteString("-->")
+				rest.WriteString("-->" + afterComment(line, note))
 			}
 		}
 
@@ -174,6 +174,17 @@ func (b *builder) takePrivateLines(markdown string) string {
 	return rest.String()
 }
 
+// afterComment returns the public words that follow the end of a comment in note, the private note of line.
+// It returns "" if the whole line is private.
+func afterComment(line, note string) string {
+	if isPrivate(line) {
+		return ""
+	}
+	_, rest, _ := strings.Cut(note, "-->")
+	public, _ := markup.CutNote(rest)
+	return public
+}
+
 // joinWrappedPrivateLines returns the lines of text, with their line breaks. A long line that ends
 // in a private note takes in the lines that continue it, which would otherwise be printed.
 func joinWrappedPrivateLines(text string, isKept bool) (lines []string) {
@@ -184,16 +195,18 @@ func joinWrappedPrivateLines(text string, isKept bool) (lines []string) {
 		if inNote && continuesNote(above, words, width, isKept && isPrivate(lines[last])) {
 			lines[last] = strings.TrimRight(lines[last], " \t\n") + " " + strings.TrimLeft(line, " ")
 		} else {
-			lines, inNote = append(lines, line), mayWrapNote(words)
+			lines, inNote = append(lines, line), mayWrapNote(words, width)
 		}
 		above = words
 	}
 	return lines
 }
 
-// mayWrapNote reports whether line ends in a private note that the next line could continue. A note
-// in the row of a table ends with its cell.
-func mayWrapNote(line string) bool { return isPrivate(line) || (markup.HasNote(line) && isProse(line)) }
+// mayWrapNote reports whether line ends in a private note that the next line could continue. A note that
+// follows other words ends with its line, as in a paste, unless the text is wrapped at the given width.
+func mayWrapNote(line string, width int) bool {
+	return isPrivate(line) || (width > 0 && markup.HasNote(line) && isProse(line))
+}
 
 // continuesNote reports whether next may continue a line of a private note, in a text that is
 // wrapped at the given width, or at 0 if that is unknown. If isKept, a doubtful line does.

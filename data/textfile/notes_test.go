@@ -115,14 +115,19 @@ func TestPrivateLine_IsNeverText(t *testing.T) {
 
 func TestNoteAfterWords_IsPrivateInNotesAndReports(t *testing.T) {
 	const (
-		long = "The hall is booked for the spring fair. //Zebra forgot again, and\n"
+		long    = "The hall is booked for the spring fair. //Zebra forgot again, and\n"
+		wrapped = "The treasurer read the accounts for the year, and answered the two\n" +
+			"questions that members had sent her about the cost of the new roof\nand of the gate.\n\n"
+		joined = "The treasurer read the accounts for the year, and answered the two " +
+			"questions that members had sent her about the cost of the new roof and of the gate.\n"
 		sign = "See https://example.org/a//b"
 	)
 	word := func(body string) string { return string(fixture.DOCX(t, expand(body), "", "")) }
 	for _, c := range []struct{ extensions, content, want string }{
 		{".txt .md", "Booked. //Zebra forgot\n\nTen kites.", "Booked.\nTen kites."},
 		{".txt .md", "- Đã đặt phòng// Zebra quên\n- Có mười con diều", "- Đã đặt phòng\n- Có mười con diều"},
-		{".txt .md", long + "so did Zebra's cousin.\n\nKites.", "The hall is booked for the spring fair.\nKites."},
+		{".txt .md", wrapped + long + "so did Zebra's cousin.", joined + "The hall is booked for the spring fair."},
+		{".txt", long + "members thanked her", "The hall is booked for the spring fair.\nmembers thanked her"},
 		{".txt", long + "Ten kites.", "The hall is booked for the spring fair.\nTen kites."},
 		{
 			".txt .md", "| Item | Cost |\n|---|---|\n| Hall //Zebra | 20 |\n| Tea | 3 |",
@@ -165,5 +170,13 @@ func TestConvertNotes_HasOneWordLimitForTextAndMarkdown(t *testing.T) {
 		if atLimit != nil || beyond == nil {
 			t.Errorf("%s: %v at the limit, and %v beyond it", extension, atLimit, beyond)
 		}
+	}
+}
+
+func TestNoteInComment_EndsWithComment(t *testing.T) {
+	report, err := convertFileContent([]byte("Last. <!-- Zebra // x --> Still public."), ".md")
+	got := strings.Join(report.Lines, "\n")
+	if err != nil || !strings.HasSuffix(got, "Still public.") || strings.Contains(got, "Zebra") {
+		t.Errorf("the report is %q, %v", got, err)
 	}
 }

@@ -54,12 +54,14 @@ func TestNewPlan_SplitsRemarksFromPeople(t *testing.T) {
 
 func TestNewPlan_SplitsRemarksFromOffices(t *testing.T) {
 	for cell, readings := range map[string][]string{
-		"Clerk (non-voting)":        {"Flo Fern|Clerk|non-voting", "Flo Fern|Clerk (non-voting)"},
-		"Clerk [No Vote]":           {"Flo Fern|Clerk|No Vote"},
-		"Thư ký (Không biểu quyết)": {"Flo Fern|Thư ký|Không biểu quyết"},
-		"Giáo viên (dự bị)":         {"Flo Fern|Giáo viên|dự bị"},
-		"Chair (Finance)":           {"Flo Fern|Chair (Finance)"},
-		"Giám đốc (Khối trưởng)":    {"Flo Fern|Giám đốc (Khối trưởng)"},
+		"Clerk (non-voting)":          {"Flo Fern|Clerk|non-voting", "Flo Fern|Clerk (non-voting)"},
+		"Clerk [No Vote]":             {"Flo Fern|Clerk|No Vote"},
+		"Thư ký (Không biểu quyết)":   {"Flo Fern|Thư ký|Không biểu quyết"},
+		"Giáo viên (dự bị)":           {"Flo Fern|Giáo viên|dự bị"},
+		"Secretary (retired)":         {"Flo Fern|Secretary (retired)"},
+		"Phó Hiệu trưởng (phụ trách)": {"Flo Fern|Phó Hiệu trưởng (phụ trách)"},
+		"Chair (Finance)":             {"Flo Fern|Chair (Finance)"},
+		"Giám đốc (Khối trưởng)":      {"Flo Fern|Giám đốc (Khối trưởng)"},
 	} {
 		for toggles, want := range readings {
 			p := planList(t, true, "Name;Office\nFlo Fern;"+cell+"\nBen Holt;Treasurer\nAda Reed;Chair", toggles)

@@ -64,7 +64,7 @@ func TestConference_PreparesFromOtherLayouts(t *testing.T) {
 	const flags = "enter enter down down enter"
 	for _, c := range []conferenceFiles{
 		{
-			folder: "timed", mend: "f2 enter enter n " + flags, accept: "7 f4", start: "2026-12-31 14:00",
+			folder: "timed", mend: "f2 enter enter n " + flags, accept: "right 7 f4", start: "2026-12-31 14:00",
 			place: "Hội trường tầng 3, nhà N6, trụ sở Bộ", head: "Trần Văn Khải", guest: "Hoàng Đình Lâm", leads: 10,
 			reporter: "Đỗ Minh Châu", closer: "Trần Văn Khải",
 		},

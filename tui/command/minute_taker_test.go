@@ -114,6 +114,15 @@ func (s *minuteTaker) paste(lines ...string) {
 	s.term.Paste(strings.Join(lines, "\n"))
 }
 
+// pasteMembers pastes lines into the form for the members, and gives the number of voters in its preview.
+func (s *minuteTaker) pasteMembers(lines ...string) {
+	s.t.Helper()
+	s.paste(lines...)
+	s.press("f4")
+	s.giveVoters()
+	s.press("f4")
+}
+
 // goToField presses Tab until the form's field with the given label has the focus.
 func (s *minuteTaker) goToField(label lang.Text) {
 	s.t.Helper()
@@ -130,8 +139,8 @@ func (s *minuteTaker) enterPeople(secretary string, members ...string) {
 	s.t.Helper()
 	chair, _, _ := strings.Cut(members[0], ",")
 	s.keys("f4")
-	s.paste(members...)
-	s.keys("f4", "f4", chair, "f4", "f4", secretary, "f4", toAgenda)
+	s.pasteMembers(members...)
+	s.keys("f4", chair, "f4", "f4", secretary, "f4", toAgenda)
 }
 
 // listGroups enters the groups that the attendance always lists.

@@ -69,8 +69,8 @@ func prepareCluster(s *minuteTaker) {
 	for _, commune := range clusterCommunes {
 		members = append(members, "Hội Nông dân xã "+commune)
 	}
-	s.paste(members...)
-	s.keys("ctrl+s", toPeople, "right", "right", plus, "shift+tab")
+	s.pasteMembers(members...)
+	s.keys(toPeople, "right", "right", plus, "shift+tab")
 	s.fillForm("Ông", "Nông Văn Lúa", "Chủ tịch Hội Nông dân xã Đồi Sim, đơn vị Cụm trưởng năm 2031")
 	s.keys(plus, "shift+tab")
 	s.fillForm("Bà", "Điền Thị Ngô", "Phó Chủ tịch Hội Nông dân xã Đồi Sim")

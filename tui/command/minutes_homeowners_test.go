@@ -61,9 +61,9 @@ func prepareHomeownersMeeting(s *minuteTaker) {
 		"The Boathouse, 1 Paddlefoot Lane, Otter's Elbow")
 	s.keys("enter") // write it up
 	s.keys("f4")
-	s.paste("Delphine Crabapple, President", "Milo Featherstitch, Secretary",
+	s.pasteMembers("Delphine Crabapple, President", "Milo Featherstitch, Secretary",
 		"Augusta Pennywhistle, Treasurer", "Horace Bumblethorn", "Nell Driftwillow", "Silas Periwinkle", "Una Toadflax")
-	s.keys("f4", "f4", "delphine", "f4") // the list names the secretary, but no chair
+	s.keys("f4", "delphine", "f4") // the list names the secretary, but no chair
 	s.paste("The lane fee", "Next steps")
 	s.keys("ctrl+s", "f2", "numbering off", "enter", "right", "ctrl+s")
 	s.pickFromList("f2", "total membership")

@@ -87,8 +87,8 @@ func prepareParishCouncil(s *minuteTaker) {
 	s.fillForm("Nether Puddlewick Parish Council", "Annual Meeting", "12/05/2031", "in the Apple Store")
 	s.term.Want(text.WriteUpYes[lang.English])
 	s.keys("enter", "f4")
-	s.paste("Cllr H. Thistlewaite", "Cllr P. Dunnockby", "Cllr R. Dunnockby", "Cllr E. Marrowfat")
-	s.keys("f4", "f4", "Thistlewaite", "f4", toAgenda) // the minutes do not name the clerk
+	s.pasteMembers("Cllr H. Thistlewaite", "Cllr P. Dunnockby", "Cllr R. Dunnockby", "Cllr E. Marrowfat")
+	s.keys("f4", "Thistlewaite", "f4", toAgenda) // the minutes do not name the clerk
 	s.paste("1. Election of the Chair", "2. Acceptance of office", "3. Apologies", "4. Interests",
 		"5. Election of the Vice-Chair", "6. Minutes", "7. Matters arising",
 		"8. Reports", "8.1 Chair", "8.2 Clerk", "   8.2a November meeting", "8.3 Safety checks", "9. Finance",

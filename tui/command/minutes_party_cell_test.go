@@ -62,11 +62,10 @@ func preparePartyCell(s *minuteTaker) {
 	s.fillForm("Chi bộ Xưởng Khung tre", "Hội nghị Chi bộ xếp loại cán bộ quý II năm 2031", "Đảng bộ Công ty Diều Sáo",
 		"2031", "15:30 27/06/2031", "Phòng sinh hoạt của Xưởng", "Đồng Gió")
 	s.keys("f4")
-	s.paste("Trúc Văn Tý, Bí thư, Quản đốc", "Trúc Thị Sửu, Phó Bí thư, Phó Quản đốc",
+	s.pasteMembers("Trúc Văn Tý, Bí thư, Quản đốc", "Trúc Thị Sửu, Phó Bí thư, Phó Quản đốc",
 		"Trúc Văn Dần, Chi ủy viên, Trưởng ca", "Trúc Thị Mão, Đảng viên, Trưởng ca",
 		"Trúc Thị Thìn, đảng viên, nhân viên thống kê", "Trúc Văn Ngọ, đảng viên, thợ vót nan",
 		"Trúc Thị Mùi, đảng viên, thủ kho", "Trúc Văn Thân", "Trúc Thị Dậu", "Trúc Văn Tuất")
-	s.keys("f4", "f4")                                         // job titles open the preview
 	s.keys("f4", "van ty", "f4", "f4", "thin", "f4", toPeople) // the chair and the secretary
 	s.pickFromList("f2", "dang vien du bi")
 	s.keys("dau", "enter", "tab", "right", "tab", "Đảng viên dự bị", "ctrl+s")

@@ -69,7 +69,7 @@ func preparePartyCongress(s *minuteTaker) {
 	s.paste("Trúc Văn Tý (Bí thư)", "Trúc Thị Sửu (Thư ký)", "Trúc Văn Dần", "Trúc Thị Mão", "Trúc Thị Thìn",
 		"Trúc Văn Ngọ", "Trúc Thị Dậu (dự bị)")
 	s.goOnUntil("Dự bị: Nhóm này")
-	s.keys("khong", "enter")
+	s.keys("khong", "enter", "6")
 
 	s.goOnUntil("Thêm khách mời")
 	s.keys("Trúc Thị Hợi", "tab", "Phó Bí thư Đảng ủy xã")

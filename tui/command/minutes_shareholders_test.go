@@ -130,8 +130,8 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 	s.fillForm("Công ty Cổ phần Đèn Đom Đóm", "Họp Đại hội đồng cổ đông thường niên năm 2031", "", "2031",
 		"8:30 18/04/2031", "Trụ sở, số 1 ngõ Lập Lòe, phường Phố Trăng", "Phố Trăng")
 	s.keys("f4")
-	s.paste(shareholderRows()...)
-	s.keys("ctrl+s", toPeople, "ctrl+a", "end", minus, "up", minus)
+	s.pasteMembers(shareholderRows()...)
+	s.keys(toPeople, "ctrl+a", "end", minus, "up", minus)
 	s.keys("right", plus, "shift+tab", "ctrl+u", "tab", "tab")
 	s.keys("Hội đồng quản trị (HĐQT), Ban kiểm soát và Ban Giám đốc", "ctrl+s", "right")
 	for _, o := range []struct {

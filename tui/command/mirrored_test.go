@@ -171,6 +171,9 @@ func (s *secretary) strip() []string {
 // minutes may ask for F9.
 func (s *secretary) checkStrip() {
 	s.t.Helper()
+	if s.mirrored && strings.Contains(s.term.Screen(), text.ProjectorNowNone[lang.Vietnamese]) {
+		s.mirrored = false // she has said that it is off
+	}
 	if !s.mirrored {
 		return
 	}

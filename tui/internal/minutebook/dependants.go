@@ -23,7 +23,7 @@ func (l *Library) Dependants(m *meeting.Meeting) (later []*meeting.Meeting, tabl
 				later = append(later, other.revised())
 			}
 		}
-		return later, b.tablesByName()
+		return later, l.tablesByName(b)
 	}
 	return nil, nil
 }
@@ -47,13 +47,13 @@ func (m *Meeting) revised() *meeting.Meeting {
 }
 
 // tablesByName returns the tables of b under its name, and then under each other name that one of its
-// meetings has, or was created with.
-func (b *Book) tablesByName() []paper.Document {
+// meetings has, or was created with. It leaves out the name of another book.
+func (l *Library) tablesByName(b *Book) []paper.Document {
 	tables, isKnown := []paper.Document{b.Tables()}, map[string]bool{b.Name: true}
 	for _, m := range b.Meetings {
 		created, _ := m.Record.Trail()[0].Body.(meeting.Created)
 		for _, name := range []string{m.Record.Info.KnownOrganisation(), created.Info.KnownOrganisation()} {
-			if !isKnown[name] && name != "" {
+			if other := l.Named(name); !isKnown[name] && name != "" && (other == nil || other == b) {
 				renamed := tables[0]
 				renamed.Subject = []string{name}
 				tables, isKnown[name] = append(tables, renamed), true

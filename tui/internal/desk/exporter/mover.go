@@ -68,7 +68,7 @@ const (
 func NewMover(files EarlierExports, x *Exporter) *Mover { return &Mover{files: files, exporter: x} }
 
 // Follow returns a request that starts any work that is due, or nil if there is none. m is the open
-// meeting, or nil. If m has just been opened, its files are only checked.
+// meeting, or nil. If m has just been opened, its own files are only checked.
 func (v *Mover) Follow(m *meeting.Meeting) request.Request {
 	switch {
 	case m == nil || len(m.Trail()) == 0:
@@ -123,7 +123,7 @@ func (v *Mover) tasksAfterChange(m *meeting.Meeting) moverTasks {
 
 	switch {
 	case isOpening && len(parts) > 0:
-		return findInMeeting
+		return findInMeeting | moveInBook // the program may have stopped before it reached the book
 	case !isOpening && hasChanged:
 		return moveInMeeting | moveInBook
 	}

@@ -14,7 +14,7 @@ var markBreaks = strings.NewReplacer("(", ";", ")", ";", "[", ";", "]", ";", "."
 
 // NonVoterMark returns the phrase with which a cell or heading says outright that somebody is a guest or has
 // no vote, as "Đại biểu khách mời" and "Clerk (observer)" do. It returns "" if there is none. Unlike
-// [NonVoterPhrase], it ignores a phrase among other words, as in "Đón tiếp khách mời" and "Sĩ quan dự bị".
+// [roster.NonVoterPhrase], it ignores a phrase among other words, as in "Đón tiếp khách mời" and "Sĩ quan dự bị".
 func NonVoterMark(cell string) string {
 	for clause := range strings.SplitSeq(markBreaks.Replace(cell), ";") {
 		clause = strings.TrimRight(clause, ": ")
@@ -32,7 +32,7 @@ func NonVoterMark(cell string) string {
 	}
 
 	// No job has "non-voting" in its name.
-	if phrase := NonVoterPhrase(cell); strings.Contains(phrase, "vot") || strings.Contains(phrase, "biểu quyết") {
+	if phrase := roster.NonVoterPhrase(cell); strings.Contains(phrase, "vot") || strings.Contains(phrase, "biểu quyết") {
 		return phrase
 	}
 	return ""
@@ -53,7 +53,7 @@ func WholeNonVoterMark(s string) string {
 			}
 
 			phrase := strings.Join(words[from:to], " ")
-			if slices.Contains(nonVoterPhrases, phrase) || namesGuests(phrase) {
+			if roster.IsNonVoterPhrase(phrase) || namesGuests(phrase) {
 				return phrase
 			}
 		}

@@ -44,7 +44,7 @@ func MarkedNonVoters(m *meeting.Meeting, plan roster.Plan) map[int]string {
 	return marks
 }
 
-// LikelyNonVoters is like [MarkedNonVoters], but adds the people who only have a [label.NonVoterPhrase] among
+// LikelyNonVoters is like [MarkedNonVoters], but adds the people who only have a [roster.NonVoterPhrase] among
 // other words. That is enough for a question, but not for refusing a list.
 func LikelyNonVoters(m *meeting.Meeting, plan roster.Plan) map[int]string {
 	phrases := MarkedNonVoters(m, plan)
@@ -62,7 +62,7 @@ func LikelyNonVoters(m *meeting.Meeting, plan roster.Plan) map[int]string {
 	}
 
 	for _, e := range plan.Entries {
-		phrase := label.NonVoterPhrase(e.Representative.Office + ", " + e.Note + ", " + e.Remark + ticked[e.Line])
+		phrase := roster.NonVoterPhrase(e.Representative.Office + ", " + e.Note + ", " + e.Remark + ticked[e.Line])
 		if phrase != "" && e.State == roster.New {
 			phrases[e.Line] = phrase
 		}

@@ -30,6 +30,10 @@ type UncheckedRow struct {
 	IsDoubtful bool       `json:"doubtful,omitempty"`
 }
 
+// maxUncheckedBytes is the size of the largest list whose rows are kept. It is well below the limit of a draft.
+// The check of a larger list shows only the names of the members.
+const maxUncheckedBytes = 2 << 20
+
 // UncheckedListDraft returns the draft of the [UncheckedList] for plan, which imports the named file into m.
 // It returns nil if m holds no votes, or if plan adds no member. It omits the file's hidden columns.
 func UncheckedListDraft(m *meeting.Meeting, plan roster.Plan, file string) []byte {
@@ -52,6 +56,9 @@ func UncheckedListDraft(m *meeting.Meeting, plan roster.Plan, file string) []byt
 	}
 
 	draft, _ := json.Marshal(list) // strings and numbers cannot fail
+	if len(draft) > maxUncheckedBytes {
+		draft, _ = json.Marshal(UncheckedList{File: file})
+	}
 	return draft
 }
 

@@ -106,7 +106,7 @@ func BeforeAction(c *ui.Context, act ui.Action, again request.Request) request.R
 	}
 
 	g := gateOfAction(act)
-	if (g.doubts != nil || g.doubtfulQuorum != nil) && act.Err() != nil {
+	if g.doubts != nil && act.Err() != nil {
 		if c.Meeting.CheckAttendanceForVote() == nil { // no answer would enable it
 			return nil
 		}
@@ -118,8 +118,8 @@ func BeforeAction(c *ui.Context, act ui.Action, again request.Request) request.R
 // gateOfAction returns the gate that stands before act.
 func gateOfAction(act ui.Action) gate {
 	switch act.Command {
-	case text.MotionOpen, text.RecordedVote: // the motion is typed blind, so only saving asks about attendance
-		return gate{doubtfulQuorum: votingGate().doubtfulQuorum}
+	case text.MotionOpen, text.RecordedVote: // the motion is typed blind, so only saving it asks
+		return gate{}
 	case text.PledgeSign:
 		return attendanceGate()
 	}

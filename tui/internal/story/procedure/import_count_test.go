@@ -113,6 +113,23 @@ func TestVoterCount_RecordsTotalOfPartialList(t *testing.T) {
 	s.Assert(len(m.Units) == 0 && m.Turnout().Members == 0, "undo leaves %d members", m.Turnout().Members)
 }
 
+func TestVoterCount_EarlierTotalHidesNoDroppedRow(t *testing.T) {
+	s := openListForm(t, lang.English, "annual", func(s *story.Story) {
+		s.Backend.Record(t, story.MeetingID, s.Clock, meeting.AttendanceCounted{Members: 3})
+		s.Restart(inEnglishUI)
+	})
+	s.Paste("Ada Reed\nBen Holt Cy Marsh")
+	s.Press("f4", "3", "f4").Want("The list has 2.")
+	wantVoters(s.Press("ctrl+k"), "Ada Reed", "Ben Holt Cy Marsh")
+}
+
+func TestVoterCount_TakesDigitsBesideUnknownColumn(t *testing.T) {
+	s := pasteFirstList(t, lang.Vietnamese, "", "Đơn vị\tTổng điểm\tĐiểm nóng", "Vụ Gió\t95\t1", "Vụ Mưa\t94\t3")
+	s.WantText(text.RosterColumnKey)
+	wantVoters(s.Press("2", "f4", "f4"), "Vụ Gió", "Vụ Mưa")
+	s.Assert(len(s.Backend.Settings[roster.SettingKey]) == 0, "her number has named a column")
+}
+
 func TestVoterCount_ReviewShowsEveryRowBeforeSaving(t *testing.T) {
 	var names []string
 	for i := range 120 {

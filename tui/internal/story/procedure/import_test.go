@@ -270,7 +270,7 @@ func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
 	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterLeftOut, "Nhóm")
-	s.Press("1", "2", "6") // Each digit moves on to the next unresolved column.
+	s.Press("right", "1", "2", "6") // Each digit moves on to the next unresolved column.
 	s.Assert(len(s.Backend.Settings[roster.SettingKey]) == 0, "the headings were saved before the import")
 	s.Want("+ Khoa Nội · Nguyễn Văn A · Điểm nóng 91")
 	s.Press("3", "enter")

@@ -24,34 +24,35 @@ func boardWithInterests(t *testing.T, n int) *storytest.Sitting {
 	return withInterests(preparedBoard(t, "1. Hall", "2. Garden").Begin(1), n)
 }
 
+// moveToHire types a motion blind, and saves it.
+func moveToHire(s *story.Story) *story.Story { return s.Press("f5", "That we hire the hall", "f4") }
+
 func TestQuorumQuestion_PrecedesMotionAndIsAskedOnce(t *testing.T) {
 	t.Parallel()
-	s := boardWithInterests(t, 7).Open().Press("f5")
+	s := moveToHire(boardWithInterests(t, 7).Open())
 	s.Want("Which quorum applies?", "6 of 12 are needed, and only 5 can vote")
 	s.WantNoEvents(func() { s.Press("enter", "f4") })
 	s.Restart(inEnglish)
-	s.Press("f5")
 
-	storytest.FocusField(s.Press("ctrl+n", "That we hire the hall"), "Result")
-	s.Press("3 2", "f4", "enter").WantMinutes("Carried, 3 for, 2 against.")
-	s.Press("f5").WantNot("Which quorum applies?")
-	s.Press("esc", "f8").Want("Close the meeting?")
+	s.Want("Which quorum applies?")
+	s.Press("ctrl+n", "f4", "3 2", "f4", "enter").WantMinutes("Carried, 3 for, 2 against.")
+	moveToHire(s).WantNot("Which quorum applies?")
 }
 
 func TestQuorumQuestion_YesStopsVoteAndMinutesSayWhy(t *testing.T) {
 	t.Parallel()
-	s := boardWithInterests(t, 7).Open().Press("f5", "ctrl+y")
+	s := moveToHire(boardWithInterests(t, 7).Open()).Press("ctrl+y")
 	s.Want("No quorum")
 	s.WantMinutes(noQuorumForVote)
 
-	s.Press("esc", "f4", "f5", "That we mow the lawn", "f4")
+	s.Press("esc", "esc", "f4", "f5", "That we mow the lawn", "f4")
 	s.Assert(len(s.M().Rounds) == 1 && s.M().Rounds[0].Item == s.M().Items[1].ID, "the next item cannot vote")
 }
 
 func TestQuorumQuestion_ReopensAfterUndo(t *testing.T) {
 	t.Parallel()
-	s := boardWithInterests(t, 7).Open().Press("f5", "ctrl+y", "esc", "ctrl+z", "f5")
-	s.Want("Which quorum applies?")
+	s := moveToHire(boardWithInterests(t, 7).Open()).Press("ctrl+y", "esc", "esc", "ctrl+z")
+	moveToHire(s).Want("Which quorum applies?")
 }
 
 func TestQuorumQuestion_PrecedesCloseIfNoVoteWasTried(t *testing.T) {
@@ -66,13 +67,13 @@ func TestQuorumQuestion_PrecedesCloseIfNoVoteWasTried(t *testing.T) {
 func TestQuorumQuestion_CoversLaterDeparture(t *testing.T) {
 	t.Parallel()
 	left := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(7)}, Status: meeting.Left}
-	s := boardWithInterests(t, 6).Record(left).Open().Press("f5", "ctrl+y")
+	s := moveToHire(boardWithInterests(t, 6).Record(left).Open()).Press("ctrl+y")
 	s.WantMinutes("A quorum remained: 6 of the other 6 members. Later, no quorum remained for a vote.")
 }
 
 func TestQuorumQuestion_SparesQuorumOfAllMembers(t *testing.T) {
 	t.Parallel()
-	s := boardWithInterests(t, 6).Open().Press("f5", "That we hire the hall", "f4")
+	s := moveToHire(boardWithInterests(t, 6).Open())
 	s.Assert(len(s.M().Rounds) == 1, "six of twelve cannot move a motion")
 }
 

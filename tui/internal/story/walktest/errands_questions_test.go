@@ -65,7 +65,7 @@ func agendaErrands() []scenario {
 		errand("projector.secondScreenInstructions", story.Begun(5, 5),
 			func(s *story.Story) { s.SetUpProjector(text.ProjectorSecond) }).
 			with(func(o *tui.Options) { o.RoomPage = roomPage{} }),
-		errand("questions.askAboutQuorum", withInterestsOfThree(), pressing("f5")),
+		errand("questions.askAboutQuorum", withInterestsOfThree(), pressing("f5", "That we hire the hall", "f4")),
 		errand("projector.askIfOff", story.Begun(5, 5), mirroring, pressing("f8", "enter"), nextDay, restarting),
 	}
 }

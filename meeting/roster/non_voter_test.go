@@ -1,10 +1,10 @@
-package label_test
+package roster_test
 
 import (
 	"strings"
 	"testing"
 
-	"thuky/tui/internal/parse/label"
+	"thuky/meeting/roster"
 )
 
 func TestNonVoterPhrase_FindsProbationersAndObservers(t *testing.T) {
@@ -12,7 +12,7 @@ func TestNonVoterPhrase_FindsProbationersAndObservers(t *testing.T) {
 		"Giáo viên, ĐẢNG VIÊN DỰ BỊ": "dự bị", "dang vien du bi": "du bi", "Clerk (non-voting)": "non voting",
 		"Probationary member": "probationary", "Observers:": "observers",
 	} {
-		if got := label.NonVoterPhrase(words); got != want {
+		if got := roster.NonVoterPhrase(words); got != want {
 			t.Errorf("%q: got %q, want %q", words, got, want)
 		}
 	}
@@ -26,7 +26,7 @@ func TestNonVoterPhrase_LeavesEverydayPositions(t *testing.T) {
 		"Probation Officer;Observatory warden;Clerk;Councillor;Co-opted;Ex officio;Apologies;Has a vote;" +
 		"No phone;General Manager;Parent governor"
 	for position := range strings.SplitSeq(positions, ";") {
-		if got := label.NonVoterPhrase(position); got != "" {
+		if got := roster.NonVoterPhrase(position); got != "" {
 			t.Errorf("%q has %q", position, got)
 		}
 	}

@@ -30,6 +30,13 @@ func parseRoster(t *testing.T, csv string) *units.Roster {
 	return &r
 }
 
+func TestRoster_LeavesOutPrivateNotesInCells(t *testing.T) {
+	r := parseRoster(t, "Đơn vị,Ghi chú\nVụ Gió // hay đến muộn,\nVụ Mưa,// gọi lại\n")
+	if len(r.Rows) != 2 || r.Rows[0].Unit != "Vụ Gió" || r.Rows[1].Note != "" {
+		t.Errorf("the rows are %+v", r.Rows)
+	}
+}
+
 // Importing a list again updates the meeting that it created. A list of other
 // members creates another meeting. A meeting that has begun is not changed.
 func TestBegin_MatchesListToPlannedMeeting(t *testing.T) {

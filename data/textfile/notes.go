@@ -91,10 +91,10 @@ func isPrivate(line string) bool {
 	return found
 }
 
-// setAside keeps a private line of notes for later, and leaves one of a report out as a comment.
+// setAside keeps a private line of notes for later, and leaves one of a report out.
 func (b *builder) setAside(line placedLine) {
 	if b.notes == nil {
-		b.dropped.Comments++
+		b.dropped.Notes++
 		return
 	}
 	b.notes.private = append(b.notes.private, line)
@@ -192,7 +192,9 @@ func joinWrappedPrivateLines(text string, isKept bool) (lines []string) {
 	inNote := false
 	for line := range strings.Lines(text) {
 		last, words := len(lines)-1, strings.TrimSpace(line)
-		if inNote && continuesNote(above, words, width, isKept && isPrivate(lines[last])) {
+		isWholeLine := inNote && isPrivate(lines[last])
+		mayContinue := isWholeLine || (inNote && continuesSentence(above, words))
+		if mayContinue && continuesNote(above, words, width, isKept && isWholeLine) {
 			lines[last] = strings.TrimRight(lines[last], " \t\n") + " " + strings.TrimLeft(line, " ")
 		} else {
 			lines, inNote = append(lines, line), mayWrapNote(words, width)

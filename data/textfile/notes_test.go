@@ -98,7 +98,7 @@ func TestPrivateLine_IsNeverText(t *testing.T) {
 	text := []byte("Roof\n\n" + note + "\nIt leaks.\n- // Zebra")
 	for extension, raw := range map[string][]byte{".txt": text, ".md": text, ".docx": word} {
 		report, err := convertFileContent(bytes.Replace(raw, []byte(" and Mr\n"), []byte("\nand Mr "), 1), extension)
-		if err != nil || strings.Join(report.Lines, " ") != "Roof It leaks." || report.Dropped.Comments == 0 {
+		if err != nil || strings.Join(report.Lines, " ") != "Roof It leaks." || report.Dropped.Notes == 0 {
 			t.Errorf("the %s report is %+v, %v", extension, report, err)
 		}
 		notes, err := convertNotes(raw, extension)
@@ -140,7 +140,7 @@ func TestNoteAfterWords_IsPrivateInNotesAndReports(t *testing.T) {
 	} {
 		for extension := range strings.FieldsSeq(c.extensions) {
 			report, err := convertFileContent([]byte(c.content), extension)
-			if err != nil || strings.Join(report.Lines, "\n") != c.want || report.Dropped.Comments != 1 {
+			if err != nil || strings.Join(report.Lines, "\n") != c.want || report.Dropped.Notes != 1 {
 				t.Errorf("for %q, the %s report is %+v, %v", c.want, extension, report, err)
 			}
 

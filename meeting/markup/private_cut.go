@@ -3,6 +3,7 @@ package markup
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"thuky/meeting/lazy"
 )
@@ -73,11 +74,19 @@ func CutNotes(line string) (public string, notes []string) {
 
 	cells := strings.Split(line, separator)
 	for i, cell := range cells {
-		if words, note := CutNote(cell); note != "" {
+		if words, note := CutNote(cell); note != "" && !hasOnlySigns(note) {
 			cells[i], notes = words+padding, append(notes, strings.TrimSpace(note))
 		}
 	}
 	return strings.Join(cells, separator), notes
+}
+
+// hasOnlySigns reports whether note has something after its slashes, but no letter or digit. It is then no
+// note, but part of a sign such as "-//-".
+func hasOnlySigns(note string) bool {
+	isWritten := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	rest := strings.TrimPrefix(note, "//")
+	return rest != "" && !strings.HasPrefix(rest, " ") && !strings.ContainsFunc(rest, isWritten)
 }
 
 // WithNotesOnOwnLines returns text with each private note on a line of its own, where an editor keeps

@@ -26,3 +26,10 @@ func TestCutNote_FollowsRuleForTyping(t *testing.T) {
 		}
 	}
 }
+
+func TestCutNotes_KeepsDittoSign(t *testing.T) {
+	public, notes := markup.CutNotes("Roof\t-//-\t9 // dear")
+	if public != "Roof\t-//-\t9" || len(notes) != 1 {
+		t.Errorf("CutNotes = %q, %q", public, notes)
+	}
+}

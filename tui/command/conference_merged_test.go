@@ -39,6 +39,13 @@ func (s *secretary) goOnUntilStripHas(words string) {
 	s.goOnUntil(words, func() bool { return strings.Contains(strings.Join(s.strip(), "\n"), words) })
 }
 
+// goOnUntilSigning presses F4 until the question whether the minutes are signed. The projector is off by then.
+func (s *secretary) goOnUntilSigning() {
+	s.t.Helper()
+	const question = "Xác nhận biên bản đã ký?"
+	s.goOnUntil(question, func() bool { return strings.Contains(s.term.Screen(), question) })
+}
+
 // goOnUntilItem presses F4 until the item with the given number is running.
 func (s *secretary) goOnUntilItem(number string) {
 	s.t.Helper()
@@ -148,7 +155,7 @@ func (s *secretary) holdMergedConference(report, head, deputy string) {
 	h.fillForm(head, deputy)
 	s.goOnUntilDirections()
 	s.typeText("Nhân rộng các điển hình tiên tiến.")
-	s.goOnUntilStripHas("Xác nhận biên bản đã ký?")
+	s.goOnUntilSigning()
 	s.press("ctrl+y")
 }
 

@@ -217,7 +217,7 @@ func (y clusterYear) holdReview() {
 func (y clusterYear) directAndSign(task, period string) {
 	y.goOnUntilDirections()
 	y.typeText(task + ", hoàn thành trong " + period + ".")
-	y.goOnUntilStripHas("Xác nhận biên bản đã ký?")
+	y.goOnUntilSigning()
 	y.press("ctrl+y")
 
 	if !slices.ContainsFunc(y.savedMeeting().Actions, func(d *meeting.Action) bool { return d.Due == period }) {

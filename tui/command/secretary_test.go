@@ -198,7 +198,7 @@ func (s *secretary) giveVoters() {
 	s.t.Helper()
 	s.term.Type("999")
 	s.term.Press("f4")
-	listed := regexp.MustCompile(`(?:anh sách có|list has) (\d+)`).FindStringSubmatch(s.term.Screen())
+	listed := regexp.MustCompile(`(?:anh sách có|list has) (\d+)\.\s`).FindStringSubmatch(s.term.Screen())
 	if listed == nil {
 		s.t.Fatalf("the preview does not count the voters:\n%s", s.term.Screen())
 	}

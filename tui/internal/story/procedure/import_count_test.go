@@ -123,6 +123,17 @@ func TestVoterCount_EarlierTotalHidesNoDroppedRow(t *testing.T) {
 	wantVoters(s.Press("ctrl+k"), "Ada Reed", "Ben Holt Cy Marsh")
 }
 
+func TestVoterCount_AsksBeforeKeepingLargerTotal(t *testing.T) {
+	s := openListForm(t, lang.English, "annual", func(s *story.Story) {
+		s.Backend.Record(t, story.MeetingID, s.Clock, meeting.AttendanceCounted{Members: 3})
+		s.Restart(inEnglishUI)
+	})
+	s.Paste("Ada Reed\nBen Holt")
+	s.Press("f4", "2", "f4").Want("The recorded total is 3.", "Ctrl+K change the total")
+	m := s.Press("ctrl+k").M()
+	s.Assert(len(m.Units) == 2 && m.Turnout().Members == 2, "%d of %d are listed", len(m.Units), m.Turnout().Members)
+}
+
 func TestVoterCount_TakesDigitsBesideUnknownColumn(t *testing.T) {
 	s := pasteFirstList(t, lang.Vietnamese, "", "Đơn vị\tTổng điểm\tĐiểm nóng", "Vụ Gió\t95\t1", "Vụ Mưa\t94\t3")
 	s.WantText(text.RosterColumnKey)

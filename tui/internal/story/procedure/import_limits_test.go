@@ -26,6 +26,6 @@ func TestPreview_RefusesColumnThatExceedsLimit(t *testing.T) {
 	}
 	s := story.Open(t, nil)
 	s.SetRosterFile("/a.xlsx", story.Roster(lines...))
-	s.Press("down", "enter", "enter", "enter", "7")
+	s.Press("down", "enter", "enter", "enter", "right", "7")
 	s.Want("hơn 1.000.000 ô")
 }

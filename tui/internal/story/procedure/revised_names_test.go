@@ -83,14 +83,12 @@ func TestAgenda_LongerNameBesideShorterIsAnotherElection(t *testing.T) {
 	wantVotesOn(s, "Bằng khen", "Bằng khen của Thủ tướng")
 }
 
-func TestGuessPlan_DoesNotTakeSampleOfficeForLongerName(t *testing.T) {
+func TestElection_KeepsOfficeUnderLongerName(t *testing.T) {
 	t.Parallel()
-	m := planned(t, lang.English, "Election of Secretary").M.AsOf(4)
-	items := []meeting.NewItem{{ID: "new", Name: "Election of Secretary/Treasurer", Type: meeting.Other}}
+	s := previewRevised(planned(t, lang.English, "Election of the Chair").Open(), "Election of the Chair of the Club")
+	was := s.M().Election(s.M().Plan()[0].Election).Office
 
-	want := []meeting.PlanRow{{Type: meeting.Balloting, Offer: "Secretary/Treasurer", Item: "new"}}
-	got := m.GuessPlan(items, []meeting.AgendaLine{{Level: 1}})
-	if !slices.Equal(got, want) || len(m.Elections) < 2 {
-		t.Errorf("with %d samples, the plan is %+v", len(m.Elections), got)
-	}
+	wantVotesOn(s.Press("home", "f4"), "Chair of the Club")
+	now := s.M().Election(s.M().Plan()[0].Election).Office
+	s.Assert(now == was, "the office changes from %v to %v", was, now)
 }

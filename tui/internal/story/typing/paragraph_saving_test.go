@@ -62,6 +62,14 @@ func TestEditor_UndoesAlikeWhetherOrNotParagraphsWereRecorded(t *testing.T) {
 	}
 }
 
+func TestEditor_RecordingParagraphSplitsNoWordForUndo(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, storytest.AtReport()).WithTimers()
+	s.Press("Một.", "enter", "Ngó").Pause(2 * time.Second)
+	s.Press("i", "ctrl+z", "Cửa", "esc")
+	storytest.WantEntries(s, storytest.ReportItem, "Một.", "Cửa")
+}
+
 // A steadyStick has every event at once, if it has a location.
 type steadyStick struct{ hasLocation bool }
 

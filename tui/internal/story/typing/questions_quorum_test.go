@@ -34,7 +34,7 @@ func TestQuorumQuestion_PrecedesMotionAndIsAskedOnce(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("enter", "f4") })
 	s.Restart(inEnglish)
 
-	s.Want("Which quorum applies?")
+	s.Press("f5", "f4").Want("Which quorum applies?")
 	s.Press("ctrl+n", "f4", "3 2", "f4", "enter").WantMinutes("Carried, 3 for, 2 against.")
 	moveToHire(s).WantNot("Which quorum applies?")
 }

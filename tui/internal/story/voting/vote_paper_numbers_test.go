@@ -35,7 +35,7 @@ func TestPaperEntry_TenNamesTakeOnlyPrintedNumbers(t *testing.T) {
 
 func TestPaperEntry_SignBetweenNumbersIsRefused(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter")
-	for _, refused := range []string{"2-3-4", "1.2.3", "1.2.3.", "2 - 3", "1/2", "=2-3"} {
+	for _, refused := range []string{"2-3-4", "1.2.3", "1.2.3.", "2 - 3", "1/2", "=2-3", "1, 2, 3."} {
 		s.WantNoEvents(func() { typeLines(s, refused) })
 		s.WantMessage(text.SignBetweenNumbers[lang.Vietnamese])
 		s.Press("esc")

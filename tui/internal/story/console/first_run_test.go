@@ -92,7 +92,8 @@ func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	s.SetRosterFile("/members.csv", story.Roster([]string{"Name", "Office"},
 		[]string{"Ann Lee", "Treasurer"}, []string{"Tom Fletcher", "Chair"}))
-	s.Press("down", "enter", "enter", "enter", "trustees", "enter", "enter", "f4", "Riverside Trust", "f4")
+	s.Press("down", "enter", "enter", "enter", "trustees", "enter")
+	s.Press("2", "enter", "f4", "Riverside Trust", "f4")
 	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Officers) == 1 && m.Officers[0].Person.Name == "Tom Fletcher", "got %+v", m.Officers)
 }

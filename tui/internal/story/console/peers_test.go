@@ -38,7 +38,7 @@ func TestPeers_ReportImportAsOneChange(t *testing.T) {
 		b.Press(key)
 		a.Want("máy b: " + words)
 	}
-	b.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter", "giu lai ca", "enter", "enter")
+	b.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter", "giu lai ca", "enter", "6", "enter")
 	checkReported("enter", "lấy danh sách")
 	a.Show(ui.ScoresScreen)
 	a.Want("95,25")

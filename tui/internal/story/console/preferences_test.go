@@ -129,9 +129,10 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 	s.Fill("2:30 pm April 3, 2026")
 	s.Press("f4")
 	s.Paste("Jane Smith\nTom Brown | Mr Tom Brown, Treasurer | 555 0100\n")
-	s.Press("ctrl+s").Show(ui.NominationsScreen)
+	s.Press("ctrl+s", "2", "f4").Show(ui.NominationsScreen)
 	s.Want("Chair", "Vice-Chair", "Secretary", "Treasurer")
 	s.Find("time zone")
+	s.Want("Time zone")
 	for !strings.Contains(s.Screen(), "▸ Time zone") {
 		s.Press("tab")
 	}

@@ -71,6 +71,6 @@ func TestImport_PreviewsFlats(t *testing.T) {
 	s.Press("ctrl+o")
 	storytest.PickEach(s, "can-ho.xlsx")
 	s.WantRow("căn hộ", "chủ sở hữu", "diện tích (m²)")
-	s.Want("v diện tích (m²)", "tròn xuống")
+	s.Want("tròn xuống")
 	s.WantNot("tự chấm", "chức vụ")
 }

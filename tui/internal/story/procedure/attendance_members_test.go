@@ -363,10 +363,10 @@ func TestQuorum_FixedNumberAppearsOnce(t *testing.T) {
 
 func TestMemberList_PreviewsClerkWithoutVote(t *testing.T) {
 	t.Parallel()
-	for keys, voters := range map[string]int{"f4": 3, "end x f4": 4} {
-		s := storytest.OpenOfType(t, lang.English, "board",
+	for keys, voters := range map[string]int{"3 f4": 3, "end x 4 f4": 4} {
+		s := pasteFirstList(t, lang.English, "board",
 			"Cllr Ada Reed, Chair", "Cllr Ben Holt", "Cllr Cy Marsh", "Mrs Di Frost, Clerk")
-		s.Want("no vote")
+		s.Want("× no")
 		m := s.Press(story.Keys(keys)...).M()
 
 		got := m.QuorumAt(s.Now(), "").Members

@@ -56,8 +56,7 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 	s.Press("f4")
 	s.Paste("Họ và tên\tChức vụ\nNguyễn Văn An\tPhó Chủ tịch UBND tỉnh\nLê Thị Bình\tGiám đốc Sở Nội vụ\n" +
 		"Trần Văn Cường\tChủ tịch Hội đồng")
-	s.Press("f4").Want("3/3 có quyền biểu quyết")
-	s.Press("f4")
+	s.Press("f4", "3", "f4")
 	s.Want("Trần Văn Cường") // suggested as chair by job title
 	s.Press("esc").Show(ui.NominationsScreen)
 	s.Want("Cờ thi đua", "Chiến sĩ thi đua cơ sở")

@@ -50,7 +50,9 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 				}
 				s.WantNoEvents(func() { paste(s) })
 				s.Want(want...)
-				s.Press("f4")
+				if s.Press("f4").AsksForVoters() {
+					s.Press("8", "f4")
+				}
 				s.Assert(slices.Equal(last(c.names(s.M())), want), "the names are %q", c.names(s.M()))
 			})
 		}
@@ -89,7 +91,7 @@ func TestFirstMemberList_ComesBackAfterEsc(t *testing.T) {
 	s.CreateMeeting("Hội nghị", "Cụm 2")
 	s.Press("f4", "esc").Show(ui.AttendanceScreen).Want(story.Truncate(text.UnitsNone[lang.Vietnamese], 40))
 	s.Press("enter").Paste("Sở Nội vụ\nSở Tài chính")
-	s.Press("ctrl+s")
+	s.Press("ctrl+s", "2", "f4")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])
 	s.Assert(len(m.Units) == 2, "there are %d members", len(m.Units))
 }

@@ -35,7 +35,8 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Press("f4")
 	s.Paste("1. Văn phòng Bộ | ông Nguyễn Văn An, Chánh Văn phòng | 024 1080\r\n" +
 		"2. Vụ Tổ chức cán bộ\tPhó Vụ trưởng\r\n\r\n  Thanh tra Bộ | Lê Thị Bình \r\n")
-	s.Press("f4", "f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4", "f4", "Phan Chí Hiếu", "f4")
+	s.Press("f4", "3", "f4")
+	s.Press("f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4", "f4", "Phan Chí Hiếu", "f4")
 
 	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 &&
@@ -110,8 +111,7 @@ func TestOfficers_AreFoundByPartOfName(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	storytest.CreateMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
 		"Ann Lee, Treasurer", "Joan Whitby", "John Whitby")
-	s.Want("5 of 5 can vote") // the unusual offices open the preview
-	s.Press("f4", "f4")
+	s.Press("f4")
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
 	s.Press("Tom", "f4", "f4")
 	s.WantRow("▸ Name", "→ Ruth Pemberton") // she is offered, but not filled in

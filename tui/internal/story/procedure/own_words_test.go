@@ -42,7 +42,7 @@ func TestListedPosts_BecomeTermsOfMeeting(t *testing.T) {
 	s.Show(ui.AttendanceScreen).Choose(text.MembersList)
 	s.Paste("Sở Mây (Cụm trưởng)\nSở Gió (CỤM PHÓ)\nSở Nắng")
 	s.Press("f4").Want("Cụm trưởng: Sở Mây")
-	s.Press("f4")
+	s.Press("3", "f4")
 	s.Assert(s.M().Info.Head == "Cụm trưởng", "the head is called %q", s.M().Info.Head)
 	wantListedPosts(t, s.M())
 }
@@ -54,7 +54,7 @@ func TestListedPosts_BecomeTermsIfFileCreatesMeeting(t *testing.T) {
 		[]string{"Sở Mây", "Cụm trưởng"}, []string{"Sở Gió", "Cụm phó"}, []string{"Sở Nắng", ""}))
 	s.Find("tu tep")
 	s.Press("enter", "enter").Want("Cụm trưởng: Sở Mây")
-	s.Press("enter", "f4").Fill("Cụm thi đua số 9")
+	s.Press("3", "enter", "f4").Fill("Cụm thi đua số 9")
 	wantListedPosts(t, storytest.LastMeeting(s))
 }
 

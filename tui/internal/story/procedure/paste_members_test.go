@@ -13,6 +13,15 @@ import (
 	"thuky/tui/internal/text"
 )
 
+// submitMembers creates a meeting, and submits lines as its pasted list of members.
+func submitMembers(t *testing.T, lines ...string) *story.Story {
+	t.Helper()
+	s := story.Open(t, nil)
+	storytest.CreateMeeting(s, "Cụm 2")
+	s.Press("f4").Paste(strings.Join(lines, "\n"))
+	return s.Press("ctrl+s")
+}
+
 func TestPastedMembers_UseHeaderRow(t *testing.T) {
 	s := story.Open(t, nil)
 	storytest.CreateMeeting(s, "Cụm 2")
@@ -23,7 +32,7 @@ func TestPastedMembers_UseHeaderRow(t *testing.T) {
 	s.Want("danh sách đã dán", "“gọi sau” không phải")
 	s.Press("esc", "ctrl+u")
 	s.Paste("\tThanh tra Bộ\t0912 345 678\t\t")
-	s.Press("ctrl+s")
+	s.Press("ctrl+s", "2", "f4")
 	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ",
 		"the members are %+v", m.Units)
@@ -34,15 +43,14 @@ func TestPastedMembers_UseHeaderRow(t *testing.T) {
 }
 
 func TestPastedMembers_SkipTitlesSectionsAndTotals(t *testing.T) {
-	s := story.Open(t, nil)
-	m := storytest.CreateMeeting(s, "Cụm 2",
+	s := submitMembers(t,
 		"DANH SÁCH ĐƠN VỊ\t\t\t\t\t",
 		"STT\tTên đơn vị\tHọ và tên\tChức vụ\tĐiện thoại\tĐiểm tự chấm",
 		"I\tKHỐI VỤ\t\t\t\t",
 		"1\tVụ A\tÔng Nguyễn Văn A\tVụ trưởng\t0912.345.678\t95,5",
 		"2\tVụ B\tBà Trần B\tVụ trưởng\t\t90",
 		"\tTổng cộng\t\t\t\t185,5")
-	s.Want("Không lấy: KHỐI VỤ; Tổng cộng.")
+	m := storytest.LastMeeting(s.Press("2", "f4"))
 	s.Assert(len(m.Units) == 2 && m.Units[0].Phone == "0912.345.678" && m.Units[1].Representative.Name == "Trần B",
 		"the members are %+v", m.Units)
 }
@@ -82,9 +90,9 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 		{[]string{"Tổng cộng"}, "Dòng 1: “Tổng cộng” (dòng tổng), bỏ qua."},
 		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không tìm thấy đơn vị nào"},
 	} {
-		s := story.Open(t, nil)
-		m := storytest.CreateMeeting(s, "Cụm 2", c.lines...)
+		s := submitMembers(t, c.lines...)
 		s.Want(c.want)
+		m := storytest.LastMeeting(s)
 		s.Assert(len(m.Units) == 0, "the members are %+v", m.Units)
 	}
 }
@@ -158,17 +166,17 @@ func TestPastedMembers_RefusedLongListReturnsToForm(t *testing.T) {
 	s.Press("ctrl+s").Want(refusal, "Chi cục Mẫu 150")
 
 	s.Press("esc").WantNot(refusal)
-	s.Press("f4", "ctrl+u", "ctrl+s")
+	s.Press("f4", "ctrl+u", "ctrl+s", "1", "5", "0", "f4")
 	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the corrected list is not saved")
 }
 
 func TestPastedMembers_DoubtfulLongListIsPreviewed(t *testing.T) {
 	t.Parallel()
 	s := pasteLongList(t, "Khách mời:")
-	s.Press("ctrl+s").Want("151 dòng: 150 lấy, 1 bỏ")
+	s.Press("ctrl+s").WantText(text.RosterPasted)
 
 	s.Press("esc").Want("Chi cục Mẫu 150", "Khách mời:")
-	s.Press("ctrl+s", "f4")
+	s.Press("ctrl+s", "1", "5", "0", "f4")
 	s.Assert(len(storytest.LastMeeting(s).Units) == 150, "the members are not saved")
 }
 

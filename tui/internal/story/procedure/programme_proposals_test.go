@@ -123,6 +123,6 @@ func TestOpenFile_OffersFirstListWithScoresAsMembers(t *testing.T) {
 		story.Roster([]string{"Đơn vị", "Điểm"}, []string{"Vụ Mây", "95"}, []string{"Vụ Gió", "90"}))
 
 	s.Choose(text.OpenFileName).Press("enter").WantText(text.FileMembersNote)
-	m := s.Press("enter", "enter").M()
+	m := s.Press("enter", "2", "enter").M()
 	s.Assert(len(m.Units) == 2 && len(m.Ranking()) == 2, "the members are %v, the ranking %v", m.Units, m.Ranking())
 }

@@ -106,7 +106,7 @@ func BeforeAction(c *ui.Context, act ui.Action, again request.Request) request.R
 	}
 
 	g := gateOfAction(act)
-	if g.doubts != nil && act.Err() != nil {
+	if (g.doubts != nil || opensMotionForm(act)) && act.Err() != nil {
 		if c.Meeting.CheckAttendanceForVote() == nil { // no answer would enable it
 			return nil
 		}
@@ -115,12 +115,17 @@ func BeforeAction(c *ui.Context, act ui.Action, again request.Request) request.R
 	return g.ask(c, outcomes{unchanged: again, changed: again})
 }
 
+// opensMotionForm reports whether act opens a form for the words of a motion.
+func opensMotionForm(act ui.Action) bool {
+	return act.Command == text.MotionOpen || act.Command == text.RecordedVote
+}
+
 // gateOfAction returns the gate that stands before act.
 func gateOfAction(act ui.Action) gate {
-	switch act.Command {
-	case text.MotionOpen, text.RecordedVote: // the motion is typed blind, so only saving it asks
+	switch {
+	case opensMotionForm(act): // the motion is typed blind, so only saving it asks
 		return gate{}
-	case text.PledgeSign:
+	case act.Command == text.PledgeSign:
 		return attendanceGate()
 	}
 

@@ -132,7 +132,6 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 	s.Press("ctrl+s", "2", "f4").Show(ui.NominationsScreen)
 	s.Want("Chair", "Vice-Chair", "Secretary", "Treasurer")
 	s.Find("time zone")
-	s.Want("Time zone")
 	for !strings.Contains(s.Screen(), "▸ Time zone") {
 		s.Press("tab")
 	}

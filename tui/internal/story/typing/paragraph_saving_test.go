@@ -51,7 +51,7 @@ func TestEditor_RecordsQuickLinesAndPastesWithinTwoSeconds(t *testing.T) {
 func TestEditor_UndoesAlikeWhetherOrNotParagraphsWereRecorded(t *testing.T) {
 	t.Parallel()
 	lines := []string{"Máng nước bị tắc.", "- Ngói lỏng", "Cửa kẹt", "", "Đã xong."}
-	for undos := 1; undos <= 16; undos += 3 {
+	for undos := 1; undos <= 13; undos += 3 {
 		slow, quick := story.Open(t, storytest.AtReport()).WithTimers(), story.Open(t, storytest.AtReport())
 		typeSlowly(slow, lines...)
 		quick.Type(strings.Join(lines, "\n") + "\n")

@@ -203,6 +203,9 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if strings.Contains(s.Screen(), "“b”") { // the preview asks whether a final "(b)" belongs to the name
 		s.Press("end", ",", "enter")
 	}
+	if s.AsksForVoters() {
+		s.ConfirmRows()
+	}
 	if strings.Contains(s.Screen(), s.App.Controls().Frame().T(text.ReviewTitle)) { // a correction after the close
 		s.Press("f4")
 	}

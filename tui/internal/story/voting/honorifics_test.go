@@ -72,11 +72,15 @@ func TestOwner_IsNotWhoeverGivesTask(t *testing.T) {
 		t.Errorf("the owners are %q, and %q is offered", owners, offered)
 	}
 
-	for _, words := range []string{
-		"Đ/c Khế phối hợp đ/c Na lập dự toán.", "Đ/c Khế báo cáo đ/c Sấu.", "Đ/c Khế phân công giáo viên coi thi.",
-	} {
-		if owners := label.Owners(m, words); !slices.Contains(owners, "Mai Thị Khế") {
-			t.Errorf("the owners of %q are %q", words, owners)
+	const alone = "Đ/c Khế phân công giáo viên coi thi."
+	if owners := label.Owners(m, alone); !slices.Contains(owners, "Mai Thị Khế") {
+		t.Errorf("the owners of %q are %q", alone, owners)
+	}
+
+	for _, words := range []string{"Đ/c Khế phối hợp đ/c Na lập dự toán.", "Đ/c Khế báo cáo đ/c Sấu."} {
+		owners, offered := label.Owners(m, words), label.PossibleOwner(m, words)
+		if owners != nil || offered != "Mai Thị Khế" {
+			t.Errorf("the owners of %q are %q, and %q is offered", words, owners, offered)
 		}
 	}
 }

@@ -111,7 +111,7 @@ func TestImport_CreatesMeetingWithStakes(t *testing.T) {
 	s.Press("ctrl+o")
 	storytest.PickEach(s, "co-dong.xlsx")
 	s.Want("Danh sách có 1.000 cổ phần.")
-	s.Press("enter")
+	s.Press("2", "enter")
 	rule := s.Backend.Replay(t, s.MeetingIDs()[0]).Elections[0].Rule
 	s.Assert(rule.Weighted && rule.Paper == tally.Cumulative && rule.Quota == 5, "the board's rule is %+v", rule)
 	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("f4")

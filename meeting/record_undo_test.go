@@ -350,7 +350,7 @@ func TestTakeBack_UndoesOwnActionOnEachMachine(t *testing.T) {
 			}
 			left := d.r.m.Without(last)
 			never := left
-			if !left.IsEnteredAfterMeeting() { // a write-up gives the earlier events times at which some were impossible
+			if !left.IsEnteredAfterMeeting() { // a write-up moves earlier events to times that some cannot have
 				never = d.r.replayWithout(d.r.m.Together(last))
 			}
 			d.r.do(b)

@@ -61,14 +61,14 @@ func calendarContent(m *meeting.Meeting) content {
 // currentContents returns every content of the named type that the public folder of m may have now.
 func currentContents(m *meeting.Meeting, kind string) (contents []content) {
 	versions := []*meeting.Meeting{m}
-	switch {
-	case kind == jsonFormat:
+	switch kind {
+	case jsonFormat:
 		return []content{dataContent(m)}
-	case kind == calendarKind:
+	case calendarKind:
 		return []content{calendarContent(m)}
-	case kind == paper.ConfidentialKind:
+	case paper.ConfidentialKind:
 		return nil
-	case kind == "conclusions": // the export command answers its question without recording that
+	case "conclusions": // the export command answers its question without recording that
 		versions = append(versions, minutes.WithNoticeAnswered(m, true), minutes.WithNoticeAnswered(m, false))
 	}
 	if isReprint(m, kind) {

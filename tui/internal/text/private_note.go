@@ -21,5 +21,7 @@ var (
 	RemoteKeyIgnored  = lang.Text{
 		"Chữ đang ẩn: hãy chọn lệnh bằng F2.", "Text is hidden: use F2 for commands.",
 	}
-	CursorKeyIgnored = lang.Text{"Chữ đang ẩn nên con trỏ đứng yên.", "Text is hidden, so the cursor stays where it is."}
+	CursorKeyIgnored = lang.Text{
+		"Chữ đang ẩn nên con trỏ đứng yên.", "Text is hidden, so the cursor stays where it is.",
+	}
 )

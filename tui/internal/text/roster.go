@@ -501,9 +501,11 @@ var (
 	RosterWithDecimals = lang.Text{"%s điểm và phần thập phân", "%s and its decimals"}
 	RosterNoVotes      = lang.Text{"Không cột nào", "None of these"}
 	RosterKeepColumn   = lang.Text{"Để nguyên", "Leave as it is"}
-	RosterColumnHint   = lang.Text{"Nhấn Enter để chọn nội dung của cột này.", "Press Enter to say what this column contains."}
-	RosterColumnKey    = lang.Text{"→ chọn cột có dấu ?", "→ select the column marked ?"}
-	KeyColumnContents  = lang.Text{"nội dung cột", "column's contents"}
-	KeyColumns         = lang.Text{"chọn cột", "select a column"}
-	KeyWholeName       = lang.Text{"giữ nguyên hoặc tách tên", "keep whole or split"}
+	RosterColumnHint   = lang.Text{
+		"Nhấn Enter để chọn nội dung của cột này.", "Press Enter to say what this column contains.",
+	}
+	RosterColumnKey   = lang.Text{"→ chọn cột có dấu ?", "→ select the column marked ?"}
+	KeyColumnContents = lang.Text{"nội dung cột", "column's contents"}
+	KeyColumns        = lang.Text{"chọn cột", "select a column"}
+	KeyWholeName      = lang.Text{"giữ nguyên hoặc tách tên", "keep whole or split"}
 )

@@ -32,7 +32,8 @@ func NonVoterMark(cell string) string {
 	}
 
 	// No job has "non-voting" in its name.
-	if phrase := roster.NonVoterPhrase(cell); strings.Contains(phrase, "vot") || strings.Contains(phrase, "biểu quyết") {
+	phrase := roster.NonVoterPhrase(cell)
+	if strings.Contains(phrase, "vot") || strings.Contains(phrase, "biểu quyết") {
 		return phrase
 	}
 	return ""

@@ -48,7 +48,8 @@ func openUnchecked(t *testing.T, r roster.Roster) *story.Story {
 		return fmt.Sprint("imported", last)
 	})
 	s.Backend.Record(t, story.MeetingID, s.Clock, append(plan.Bodies(), plan.BodiesConfirmingTotal(m)...)...)
-	if err := s.Backend.SaveDraft(story.MeetingID, ui.VotersDraftKey, attendance.UncheckedListDraft(m, plan, "m.csv")); err != nil {
+	draft := attendance.UncheckedListDraft(m, plan, "m.csv")
+	if err := s.Backend.SaveDraft(story.MeetingID, ui.VotersDraftKey, draft); err != nil {
 		t.Fatal(err)
 	}
 	s.Restart(inEnglishUI)
@@ -194,7 +195,8 @@ func TestVoterCount_AsksNothingAboutTypedList(t *testing.T) {
 func TestVoterCount_AsksNothingOfStaffMeetingOrScores(t *testing.T) {
 	wantVoters(pasteFirstList(t, lang.Vietnamese, "giao-ban", "Lê Thị Na", "Vũ Văn Bo"), "Lê Thị Na", "Vũ Văn Bo")
 
-	s := previewListFile(openWeatherCluster(t), "Đơn vị|Tổng điểm", "Vụ Gió|97", "Vụ Mưa|96", "Cục Nắng|9", "Cục Sương|8")
+	s := previewListFile(openWeatherCluster(t),
+		"Đơn vị|Tổng điểm", "Vụ Gió|97", "Vụ Mưa|96", "Cục Nắng|9", "Cục Sương|8")
 	s.WantNot(askVoters)
 	_, isScored := s.Press("enter").M().Total(story.MemberID(1))
 	s.Assert(isScored, "the scores were not imported")
@@ -212,7 +214,8 @@ func TestVoterCount_AsksInStripWithoutShowingRows(t *testing.T) {
 }
 
 func TestVoterCount_KeepsNamesakes(t *testing.T) {
-	s := pasteFirstList(t, lang.English, "annual", "Name\tFlat", "Ada Reed\t1", "Jo Pike\t2", "Jo Pike\t7", "Cy Marsh\t8")
+	s := pasteFirstList(t, lang.English, "annual",
+		"Name\tFlat", "Ada Reed\t1", "Jo Pike\t2", "Jo Pike\t7", "Cy Marsh\t8")
 	wantVoters(s.Press("f4", "4", "f4", "f4"), "Ada Reed", "Jo Pike (1)", "Jo Pike (2)", "Cy Marsh")
 
 	// Nothing tells these two apart but her number.

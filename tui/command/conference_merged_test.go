@@ -115,7 +115,7 @@ func (s *secretary) prepareSecondFromMerged() {
 	s.acceptDetails("Phòng họp số 3, nhà N2, trụ sở Bộ Tư pháp")
 
 	s.press("f4", "f4") // the representatives
-	s.addFromLines("du va chi dao")
+	s.addFromLines("thu trang", "du va chi dao")
 	s.press("f4")
 	s.openMerged("danh-sach-2027.xlsx")
 	s.press("f4", "f4")
@@ -189,7 +189,7 @@ func TestConference_RunsMirroredForTwoYearsFromMergedCells(t *testing.T) {
 
 	s.restartAtHomeOn(2027, time.December, 17)
 	s.prepareSecondFromMerged()
-	s.mirrored = true // the choice of projector is remembered
+	s.mirror(lang.Vietnamese) // it was turned off for last year's signing
 	s.holdMergedConference("bao-cao-2027.docx", "Hứa Thanh Bình", "Thái Thị Nga")
 	s.wantSignedConference(2027, "Âu Đức Tài")
 }

@@ -33,7 +33,7 @@ func (v *preview) needsMeaning() bool {
 	return v.canChangeColumns() && (v.memberColumn() < 0 || v.plan.Leaves(columns[v.column]))
 }
 
-// meaningPicker returns the list of what the selected column may contain. Each option shows the key that
+// meaningPicker returns the list of meanings for the selected column. Each option shows the key that
 // chooses it without the list.
 func (v *preview) meaningPicker(f widget.Frame) dialog.Dialog {
 	column := v.plan.Roster.Columns[v.column]

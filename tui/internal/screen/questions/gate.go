@@ -120,7 +120,7 @@ func opensMotionForm(act ui.Action) bool {
 	return act.Command == text.MotionOpen || act.Command == text.RecordedVote
 }
 
-// gateOfAction returns the gate that stands before act.
+// gateOfAction returns the gate that act must pass.
 func gateOfAction(act ui.Action) gate {
 	switch {
 	case opensMotionForm(act): // the motion is typed blind, so only saving it asks
@@ -178,7 +178,7 @@ func ReadsAttendance(c *ui.Context, b meeting.Body) bool {
 	return slices.Contains(gateOfEvent(c, b).doubts, meeting.AttendanceDoubt)
 }
 
-// gateOfEvent returns the gate that stands before recording b. The single papers, cards and answers of a
+// gateOfEvent returns the gate to pass before recording b. The single papers, cards and answers of a
 // count have none, because the secretary enters them blind. The declaration of their result has one.
 func gateOfEvent(c *ui.Context, b meeting.Body) gate {
 	switch b := b.(type) {

@@ -12,7 +12,8 @@ import (
 
 func TestConfidentialMinutes_OmitLinesOfAgenda(t *testing.T) {
 	plan := meeting.ItemSlot{Item: "talk", Lines: []string{"Tăng lương bảo vệ 8%"}}
-	h := papertest.NewMeeting(t).Now(meeting.ProgrammeSet{Items: []meeting.ItemSlot{plan}}, hidingOf("talk")).CallRoll().
+	h := papertest.NewMeeting(t).Now(meeting.ProgrammeSet{Items: []meeting.ItemSlot{plan}}, hidingOf("talk")).
+		CallRoll().
 		At(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: "Đã bàn về số liệu"})
 
 	printed := fmt.Sprint(minutes.Confidential(h.M).Body)

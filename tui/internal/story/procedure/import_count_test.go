@@ -346,7 +346,9 @@ func TestVoterCount_CatchesEverySpoiltReading(t *testing.T) {
 			}
 
 			s, number := open(), strconv.Itoa(len(list.voters))
-			keys := []string{"f4", "f4", "enter", "enter", number, number, "ctrl+y", "f3", "down", "end", "right", "esc"}
+			keys := []string{
+				"f4", "f4", "enter", "enter", number, number, "ctrl+y", "f3", "down", "end", "right", "esc",
+			}
 			for range 25 {
 				key := keys[random.IntN(len(keys))]
 				if key == number && !strings.Contains(s.Screen(), askVoters) {

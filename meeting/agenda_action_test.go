@@ -10,12 +10,12 @@ import (
 func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
 	list := func(r *harness) string {
 		var out []string
-		for _, d := range r.m.FollowUps() {
-			word := string(d.ID)
-			if d.Done {
+		for _, a := range r.m.FollowUps() {
+			word := string(a.ID)
+			if a.Done {
 				word += " done"
 			}
-			if d.Own() {
+			if a.Own() {
 				word += " own"
 			}
 			out = append(out, word)
@@ -37,9 +37,9 @@ func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
 	if got, want := list(r), "f1, f3, v1 own, f2 done, f4 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	for _, d := range r.m.Actions {
-		if (d.Item == "i1") != d.Own() {
-			t.Errorf("%s was given at %q", d.ID, d.Item)
+	for _, a := range r.m.Actions {
+		if (a.Item == "i1") != a.Own() {
+			t.Errorf("%s was given at %q", a.ID, a.Item)
 		}
 	}
 }

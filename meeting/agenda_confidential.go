@@ -250,12 +250,12 @@ func (m *Meeting) Secrets() Secrets {
 	for _, p := range m.Postponements() {
 		s.markSecretIf(p.ID, s.isEntryInConfidentialItem(p.Key(), m.PostponedUnder(p)))
 	}
-	for _, d := range m.allActions() {
-		if d.Pledge && d.Origin == "" && s.mentioned[d.ID] { // a commitment has no item or entry of its own
-			s.ids[d.ID], s.ids[commitmentsID] = true, true
+	for _, a := range m.allActions() {
+		if a.Pledge && a.Origin == "" && s.mentioned[a.ID] { // a commitment has no item or entry of its own
+			s.ids[a.ID], s.ids[commitmentsID] = true, true
 		}
-		followsSecret := s.ids[d.Decision] || s.ids[d.inheritedFrom]
-		s.markSecretIf(d.ID, followsSecret || s.isEntryInConfidentialItem(ActionKey(d.ID), d.Item))
+		followsSecret := s.ids[a.Decision] || s.ids[a.inheritedFrom]
+		s.markSecretIf(a.ID, followsSecret || s.isEntryInConfidentialItem(ActionKey(a.ID), a.Item))
 	}
 	return s
 }
@@ -419,10 +419,10 @@ func (s Secrets) collectConfidentialVotes() {
 		s.markSecretIf(d.Round, d.Round != "" && s.isPlacedInConfidentialItem(DecisionListEntryKey(d.ID)))
 	}
 	plan, hidesAll := s.m.plan(), s.impliesSecretElections()
-	for _, t := range s.m.Elections {
-		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Election == t.ID })
-		planned := slices.ContainsFunc(plan, func(b PlanRow) bool { return b.Election == t.ID && s.HasItem(b.Item) })
-		s.markSecretIf(t.ID, !voted && (hidesAll || planned || s.mentioned[t.ID]))
+	for _, e := range s.m.Elections {
+		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Election == e.ID })
+		planned := slices.ContainsFunc(plan, func(b PlanRow) bool { return b.Election == e.ID && s.HasItem(b.Item) })
+		s.markSecretIf(e.ID, !voted && (hidesAll || planned || s.mentioned[e.ID]))
 	}
 	for known := -1; known != len(s.ids); {
 		known = len(s.ids)
@@ -443,8 +443,8 @@ func (s Secrets) markRelatedVotesConfidential() {
 			}
 		}
 	}
-	for _, t := range s.m.Elections {
-		s.markSecretIf(t.ID, s.ids[t.From])
+	for _, e := range s.m.Elections {
+		s.markSecretIf(e.ID, s.ids[e.From])
 	}
 }
 
@@ -628,6 +628,6 @@ func redactReversals(v *Meeting) {
 	}
 	for _, r := range changedInPrivate {
 		r.Reversed, v.Decisions = "", removeByID(v.Decisions, r.ID)
-		v.Actions = filter(v.Actions, func(d *Action) bool { return d.Decision != r.ID })
+		v.Actions = filter(v.Actions, func(a *Action) bool { return a.Decision != r.ID })
 	}
 }

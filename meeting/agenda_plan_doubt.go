@@ -56,9 +56,9 @@ func (g *planGuess) plannedMentions(own mention) (mentions []mention) {
 			continue
 		}
 
-		t := cmp.Or(g.m.Election(b.Election), &Election{Name: b.Offer})
+		e := cmp.Or(g.m.Election(b.Election), &Election{Name: b.Offer})
 		it := cmp.Or(g.m.Item(b.Item), g.recorded.Item(b.Item))
-		if it != nil && name.Search(t.Name) == own.award {
+		if it != nil && name.Search(e.Name) == own.award {
 			mentions = append(mentions, mention{own.award, it.ID, it.Name})
 		}
 	}

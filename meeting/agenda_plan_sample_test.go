@@ -6,8 +6,8 @@ func init() {
 	doubt := DefaultsMarked{Proposed: []Default{DefaultSeats}, Of: "none"}
 	goldenRecords["every-doubted-seats"] = func(r *harness) {
 		r.do(Created{defaultSetup()})
-		t := r.m.Elections[0]
-		r.do(t.EventToDoubtSeats(), t.EventToKeepSeats())
+		e := r.m.Elections[0]
+		r.do(e.EventToDoubtSeats(), e.EventToKeepSeats())
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return doubt })
 	outcomeTable = append(outcomeTable, "defaults-marked/5 Unknown   Unknown finishing")

@@ -21,8 +21,8 @@ func (m *Meeting) IsItemTypeRunning(types ...ItemType) bool {
 // proposes awards (Tờ trình), but its addressee has not been entered.
 func (m *Meeting) LacksProposalAddressee() bool {
 	return m.Info.Addressee == "" && m.Info.conventions().writesAwardProposal &&
-		slices.ContainsFunc(m.Elections, func(t *Election) bool {
-			return t.WinnersNeedOutsideApproval() && len(m.Winners(t)) > 0
+		slices.ContainsFunc(m.Elections, func(e *Election) bool {
+			return e.WinnersNeedOutsideApproval() && len(m.Winners(e)) > 0
 		})
 }
 
@@ -32,7 +32,7 @@ func (m *Meeting) NeedsTellers() bool {
 }
 
 func (m *Meeting) plansSecretVote() bool {
-	return slices.ContainsFunc(m.ElectionsInUse(), func(t *Election) bool { return t.Rule.Method.Secret() })
+	return slices.ContainsFunc(m.ElectionsInUse(), func(e *Election) bool { return e.Rule.Method.Secret() })
 }
 
 // LacksTellers reports whether a secret vote is planned, or an election is still
@@ -57,7 +57,7 @@ func (m *Meeting) HasSpeech(it *Item) bool {
 // ElectsHead reports whether the meeting elects the organisation's head. If so,
 // there is no need to announce an appointed head.
 func (m *Meeting) ElectsHead() bool {
-	return slices.ContainsFunc(m.Elections, func(t *Election) bool { return t.Office == HeadOffice })
+	return slices.ContainsFunc(m.Elections, func(e *Election) bool { return e.Office == HeadOffice })
 }
 
 // Unsigned returns the members who are present but have not signed the pledge,
@@ -75,10 +75,10 @@ func (m *Meeting) RunningBusiness(itemType ItemType) []PlanRow {
 	return filter(m.plan(), func(b PlanRow) bool { return b.Type == itemType && b.Item == it.ID })
 }
 
-// IsAddedToPage reports whether the secretary added the election t to a meeting
-// without an agenda, which has no item to say when t is due.
-func (m *Meeting) IsAddedToPage(t *Election) bool {
-	wasProposed := slices.ContainsFunc(m.initialSetup().Elections, func(n NewElection) bool { return n.ID == t.ID })
+// IsAddedToPage reports whether the secretary added the election e to a meeting
+// without an agenda, which has no item to say when e is due.
+func (m *Meeting) IsAddedToPage(e *Election) bool {
+	wasProposed := slices.ContainsFunc(m.initialSetup().Elections, func(n NewElection) bool { return n.ID == e.ID })
 	return m.HasOpenAgenda() && !wasProposed
 }
 
@@ -90,41 +90,41 @@ func (m *Meeting) AwaitsTellers() bool {
 		!m.IsEnteredAfterMeeting()
 }
 
-// NeedsBallotPapers reports whether the election or award t is ready for a secret
+// NeedsBallotPapers reports whether the election or award e is ready for a secret
 // vote, so that its ballot papers can be printed with their final names. It reports
-// false if t needs no vote, and in a meeting that is written up afterwards.
-func (m *Meeting) NeedsBallotPapers(t *Election) bool {
-	if !t.Rule.Method.Secret() || m.IsEnteredAfterMeeting() || m.IsPostponedOrSkipped(t) {
+// false if e needs no vote, and in a meeting that is written up afterwards.
+func (m *Meeting) NeedsBallotPapers(e *Election) bool {
+	if !e.Rule.Method.Secret() || m.IsEnteredAfterMeeting() || m.IsPostponedOrSkipped(e) {
 		return false
 	}
-	return m.IsReadyToDecide(t) && (m.SheetOf(t) != nil || !m.CanDeclareUnopposed(t))
+	return m.IsReadyToDecide(e) && (m.SheetOf(e) != nil || !m.CanDeclareUnopposed(e))
 }
 
-// IsReadyToDecide reports whether the election or award t has something left to
+// IsReadyToDecide reports whether the election or award e has something left to
 // decide, and waits for neither nominations nor another vote.
-func (m *Meeting) IsReadyToDecide(t *Election) bool {
-	_, err := m.NextRound(t)
-	undecided := err == nil || m.hasCandidatesFromDecidedVote(t) || m.hasUngradedCandidates(t)
-	return undecided && !m.waitsForCombinedPaper(t)
+func (m *Meeting) IsReadyToDecide(e *Election) bool {
+	_, err := m.NextRound(e)
+	undecided := err == nil || m.hasCandidatesFromDecidedVote(e) || m.hasUngradedCandidates(e)
+	return undecided && !m.waitsForCombinedPaper(e)
 }
 
-// hasCandidatesFromDecidedVote reports whether the election or award t is ready
+// hasCandidatesFromDecidedVote reports whether the election or award e is ready
 // for its first vote because its candidates are the winners of another vote,
-// which has been decided. Nominations for t then need not be closed first.
-func (m *Meeting) hasCandidatesFromDecidedVote(t *Election) bool {
-	awaitsVote := t.From != "" && !t.Closed && m.LastRound(t) == nil
-	return awaitsVote && m.checkQualifyingVoteDecided(t) == nil && len(m.Candidates(t)) > 0
+// which has been decided. Nominations for e then need not be closed first.
+func (m *Meeting) hasCandidatesFromDecidedVote(e *Election) bool {
+	awaitsVote := e.From != "" && !e.Closed && m.LastRound(e) == nil
+	return awaitsVote && m.checkQualifyingVoteDecided(e) == nil && len(m.Candidates(e)) > 0
 }
 
-// CanDeclareUnopposed reports whether the candidates in the election t can be
+// CanDeclareUnopposed reports whether the candidates in the election e can be
 // declared elected without a vote, because they do not outnumber the seats. The
 // procedure of some meetings requires a vote even then, and so does a candidate
 // whom the meeting has already voted down.
-func (m *Meeting) CanDeclareUnopposed(t *Election) bool {
-	if m.Info.conventions().ballotIfUnopposed || m.hasRejectedCandidate(t) {
+func (m *Meeting) CanDeclareUnopposed(e *Election) bool {
+	if m.Info.conventions().ballotIfUnopposed || m.hasRejectedCandidate(e) {
 		return false
 	}
-	return m.Check(UnopposedDeclared{ID: "due", Election: t.ID}, m.history.last.Occurred) == nil
+	return m.Check(UnopposedDeclared{ID: "due", Election: e.ID}, m.history.last.Occurred) == nil
 }
 
 // DueVotes returns the votes that should be decided under the current item, in order. Those
@@ -134,29 +134,29 @@ func (m *Meeting) DueVotes() (votes []PlanRow) {
 		return nil
 	}
 	planned := m.RunningBusiness(Balloting)
-	for _, t := range m.Elections {
-		if !slices.ContainsFunc(planned, voteOn(t.ID).isSameAs) && m.isDueOutOfTurn(t) {
-			votes = append(votes, voteOn(t.ID))
+	for _, e := range m.Elections {
+		if !slices.ContainsFunc(planned, voteOn(e.ID).isSameAs) && m.isDueOutOfTurn(e) {
+			votes = append(votes, voteOn(e.ID))
 		}
 	}
 	return append(votes, planned...)
 }
 
-// isDueOutOfTurn reports whether t should be finished under the current item, although that
-// is not its own. That is so if its last vote opened or ended there, or if t was added to a page.
-func (m *Meeting) isDueOutOfTurn(t *Election) bool {
-	last, current := m.LastRound(t), m.CurrentItem()
+// isDueOutOfTurn reports whether e should be finished under the current item, although that
+// is not its own. That is so if its last vote opened or ended there, or if e was added to a page.
+func (m *Meeting) isDueOutOfTurn(e *Election) bool {
+	last, current := m.LastRound(e), m.CurrentItem()
 	if last == nil || current == nil || len(current.Spans) == 0 {
-		return m.IsAddedToPage(t)
+		return m.IsAddedToPage(e)
 	}
-	return m.IsAddedToPage(t) || last.Item == current.ID || last.Ended.After(current.Spans[len(current.Spans)-1].From)
+	return m.IsAddedToPage(e) || last.Item == current.ID || last.Ended.After(current.Spans[len(current.Spans)-1].From)
 }
 
-// isElectionDue reports whether the election or award t should be decided now, either
+// isElectionDue reports whether the election or award e should be decided now, either
 // in its turn or because the meeting is about to close.
-func (m *Meeting) isElectionDue(t *Election) bool {
-	isListed := slices.ContainsFunc(slices.Concat(m.DueVotes(), m.LeftOverVotes()), voteOn(t.ID).isSameAs)
-	return isListed && !m.IsPostponedOrSkipped(t)
+func (m *Meeting) isElectionDue(e *Election) bool {
+	isListed := slices.ContainsFunc(slices.Concat(m.DueVotes(), m.LeftOverVotes()), voteOn(e.ID).isSameAs)
+	return isListed && !m.IsPostponedOrSkipped(e)
 }
 
 // IsAnnouncedLater reports whether the result of the open vote r has a row under an item that
@@ -204,8 +204,8 @@ func (m *Meeting) LeftOverVotes() (votes []PlanRow) {
 		return nil
 	}
 	due, passed := m.DueVotes(), filter(m.storedPlan, m.wasPassed)
-	for _, t := range m.Elections {
-		vote := cmp.Or(findFunc(passed, voteOn(t.ID).isSameAs), voteOn(t.ID))
+	for _, e := range m.Elections {
+		vote := cmp.Or(findFunc(passed, voteOn(e.ID).isSameAs), voteOn(e.ID))
 		if !slices.ContainsFunc(due, vote.isSameAs) && !slices.ContainsFunc(m.itemsFor(vote), m.IsWaiting) {
 			votes = append(votes, vote)
 		}

@@ -62,7 +62,7 @@ func (m *Meeting) WasDiscussedInPrivate(item ID) bool {
 func (m *Meeting) hasAnythingRecorded(it *Item) bool {
 	return m.hasBusinessUnder(it.ID) ||
 		slices.ContainsFunc(m.Decisions, func(d *Decision) bool { return d.Item == it.ID }) ||
-		slices.ContainsFunc(m.Actions, func(d *Action) bool { return d.Item == it.ID })
+		slices.ContainsFunc(m.Actions, func(a *Action) bool { return a.Item == it.ID })
 }
 
 // withheldText replaces a confidential text that cannot be left empty.
@@ -279,31 +279,31 @@ func (s Secrets) pointMovedEntriesAtPublicItems(publicView *Meeting) {
 	})
 }
 
-// redactPostponement removes a confidential postponement from the election t. If the
+// redactPostponement removes a confidential postponement from the election e. If the
 // secretary moved it from a confidential agenda item to a public one, it is pointed at
 // that item instead.
-func (s Secrets) redactPostponement(t *Election) {
-	switch p := t.Postponement; {
+func (s Secrets) redactPostponement(e *Election) {
+	switch p := e.Postponement; {
 	case p == nil:
 	case s.ids[p.ID]:
-		t.Postponement = nil
+		e.Postponement = nil
 	case s.HasItem(s.m.PostponedUnder(p)):
 		movedTo := s.m.SectionOf(p.Key()).AgendaItemID()
-		t.Postponement = &Postponement{ID: p.ID, Reason: p.Reason, At: p.At, item: movedTo, after: p.after}
+		e.Postponement = &Postponement{ID: p.ID, Reason: p.Reason, At: p.At, item: movedTo, after: p.after}
 	}
 }
 
 // redactNominations hides confidential details about the nominees of the
-// election t. If a nominee was discussed in closed session, it removes details
+// election e. If a nominee was discussed in closed session, it removes details
 // such as who proposed them. Anyone who stood in a vote keeps their name,
 // because the vote is public.
 //
-// A nominee may have left t because they won another, confidential election.
+// A nominee may have left e because they won another, confidential election.
 // They are then shown simply as having withdrawn.
-func (s Secrets) redactNominations(t *Election) {
+func (s Secrets) redactNominations(e *Election) {
 	unnamed := map[ID]bool{}
-	t.Nominees = copyAndModifyEach(t.Nominees, func(n *Nominee) {
-		n.TookOtherPost = n.TookOtherPost && !s.hasNoPublicWinElsewhere(t, n)
+	e.Nominees = copyAndModifyEach(e.Nominees, func(n *Nominee) {
+		n.TookOtherPost = n.TookOtherPost && !s.hasNoPublicWinElsewhere(e, n)
 		if !s.mentioned[n.ID] {
 			return
 		}
@@ -312,50 +312,50 @@ func (s Secrets) redactNominations(t *Election) {
 			n.Unit, n.Name, n.Group, unnamed[n.ID] = "", withheldText, NomineeGroup{}, true
 		}
 	})
-	t.ClosedIn, t.ListChanges = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.ListChanges)
-	for i, change := range t.ListChanges {
-		t.ListChanges[i] = s.redactNomineeListChange(t, change, unnamed)
+	e.ClosedIn, e.ListChanges = cmp.Or(s.items[e.ClosedIn], e.ClosedIn), slices.Clone(e.ListChanges)
+	for i, change := range e.ListChanges {
+		e.ListChanges[i] = s.redactNomineeListChange(e, change, unnamed)
 	}
 }
 
 // redactNomineeListChange removes the confidential details from c, a change to
-// the nominees for the election t. withheldNominees holds the nominees whose
-// names are hidden. The caller must redact the nominees of t first.
+// the nominees for the election e. withheldNominees holds the nominees whose
+// names are hidden. The caller must redact the nominees of e first.
 //
 // A confidential change cannot simply be deleted, because the minutes identify
 // each change by its index. The result is then a placeholder: a "nominations
 // closed" change under a confidential agenda item. The public minutes never
 // print this placeholder.
-func (s Secrets) redactNomineeListChange(t *Election, c ListChange, withheldNominees map[ID]bool) ListChange {
+func (s Secrets) redactNomineeListChange(e *Election, c ListChange, withheldNominees map[ID]bool) ListChange {
 	var nominee ID
 	switch b := c.Body.(type) {
 	case Nominated:
 		nominee = b.ID
 		if s.HasItem(c.Item) && !withheldNominees[nominee] { // later changes need the nominee on the list
-			return ListChange{Nominated{t.ID, NewNominee{ID: nominee}}, c.At, s.items[c.Item]}
+			return ListChange{Nominated{e.ID, NewNominee{ID: nominee}}, c.At, s.items[c.Item]}
 		}
 	case NomineeRuled:
 		nominee = b.Nominee
 	case WinnersDropped:
 		nominee = b.Nominees[0].Nominee
-		if n := findByID(t.Nominees, nominee); n != nil && !n.TookOtherPost && s.hasNoPublicWinElsewhere(t, n) {
-			c.Body = NomineeRuled{Election: t.ID, Nominee: nominee, Standing: Withdrawn}
+		if n := findByID(e.Nominees, nominee); n != nil && !n.TookOtherPost && s.hasNoPublicWinElsewhere(e, n) {
+			c.Body = NomineeRuled{Election: e.ID, Nominee: nominee, Standing: Withdrawn}
 		}
 	}
 	if !s.HasItem(c.Item) && !withheldNominees[nominee] {
 		return c
 	}
 	anyClosed := findFunc(s.m.Items, func(it *Item) bool { return s.HasItem(it.ID) })
-	return ListChange{NominationsClosed{t.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
+	return ListChange{NominationsClosed{e.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
 }
 
 // hasNoPublicWinElsewhere reports whether the nominee n has won no election
-// other than t, apart from confidential elections.
+// other than e, apart from confidential elections.
 //
-// If the result is true, the public minutes must not say that n withdrew from t
+// If the result is true, the public minutes must not say that n withdrew from e
 // after winning another office. Saying so would reveal a confidential result.
-func (s Secrets) hasNoPublicWinElsewhere(t *Election, n *Nominee) bool {
-	held := s.m.Holds(s.m.Election(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
+func (s Secrets) hasNoPublicWinElsewhere(e *Election, n *Nominee) bool {
+	held := s.m.Holds(s.m.Election(e.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
 	return len(withoutSecrets(s, held)) == 0
 }
 

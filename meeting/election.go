@@ -75,17 +75,17 @@ type ListChange struct {
 	Item ID // the running item or the last one; empty before the first
 }
 
-func (m *Meeting) logNomineeListChange(t *Election, b Body, e Event) {
-	t.ListChanges = append(t.ListChanges, ListChange{b, e.Occurred, m.currentItemID()})
+func (m *Meeting) logNomineeListChange(election *Election, b Body, e Event) {
+	election.ListChanges = append(election.ListChanges, ListChange{b, e.Occurred, m.currentItemID()})
 }
 
 // OnPaper returns the name to print in documents: Official if it is set, and
 // Name otherwise.
-func (t *Election) OnPaper() string {
-	if t.Official != "" {
-		return t.Official
+func (e *Election) OnPaper() string {
+	if e.Official != "" {
+		return e.Official
 	}
-	return t.Name
+	return e.Name
 }
 
 // Election returns the election or award with the given ID, or nil if there is
@@ -93,17 +93,17 @@ func (t *Election) OnPaper() string {
 func (m *Meeting) Election(id ID) *Election { return findByID(m.Elections, id) }
 
 // checkNotVotedOn returns ErrListFrozen if a vote has been opened on the
-// election or award t and has not been cancelled. Neither t nor its nominees
+// election or award e and has not been cancelled. Neither e nor its nominees
 // may change then.
-func (m *Meeting) checkNotVotedOn(t *Election) error {
-	return refuseIf(m.LastRound(t) != nil, ErrListFrozen, t.Name)
+func (m *Meeting) checkNotVotedOn(e *Election) error {
+	return refuseIf(m.LastRound(e) != nil, ErrListFrozen, e.Name)
 }
 
-// checkNomineesNotFrozen returns ErrListFrozen if the nominees for t can no
+// checkNomineesNotFrozen returns ErrListFrozen if the nominees for e can no
 // longer change, because a vote on them was opened and not cancelled. It
 // returns nil if nominations have since been reopened for a new election.
-func (m *Meeting) checkNomineesNotFrozen(t *Election) error {
-	return refuseIf(t.Closed && m.LastRound(t) != nil, ErrListFrozen, t.Name)
+func (m *Meeting) checkNomineesNotFrozen(e *Election) error {
+	return refuseIf(e.Closed && m.LastRound(e) != nil, ErrListFrozen, e.Name)
 }
 
 // ElectionAdded adds an election or award, under the item that [Meeting.ItemForElection] proposes.
@@ -139,9 +139,9 @@ func (b ElectionAdded) check(m *Meeting, _ time.Time) error {
 }
 
 func (m *Meeting) checkElectionOrAward(n NewElection) error {
-	for _, t := range m.Elections {
-		if t.ID != n.ID && name.Recorded(t.Name) == name.Recorded(n.Name) {
-			return refuse(ErrSameName, t.Name)
+	for _, e := range m.Elections {
+		if e.ID != n.ID && name.Recorded(e.Name) == name.Recorded(n.Name) {
+			return refuse(ErrSameName, e.Name)
 		}
 	}
 	// Candidates may come only from an earlier entry, which prevents cycles.
@@ -166,13 +166,13 @@ func (b ElectionChanged) checkLaterRules(m *Meeting) error {
 // from a graded vote, or would be a graded vote from which another draws them. It
 // also refuses to make the winner of a choice between options a candidate.
 func (m *Meeting) checkSourceHasWinners(n NewElection) error {
-	for _, t := range m.Elections {
+	for _, e := range m.Elections {
 		switch {
-		case n.From == t.ID && t.GivesEveryCandidateAGrade():
-			return refuse(ErrGradedSource, n.Name, t.Name)
-		case t.From != "" && t.From == n.ID && n.GivesEveryCandidateAGrade():
-			return refuse(ErrGradedSource, t.Name, n.Name)
-		case n.From == t.ID && t.IsChoice(), t.From != "" && t.From == n.ID && n.For == Options:
+		case n.From == e.ID && e.GivesEveryCandidateAGrade():
+			return refuse(ErrGradedSource, n.Name, e.Name)
+		case e.From != "" && e.From == n.ID && n.GivesEveryCandidateAGrade():
+			return refuse(ErrGradedSource, e.Name, n.Name)
+		case n.From == e.ID && e.IsChoice(), e.From != "" && e.From == n.ID && n.For == Options:
 			return refuse(ErrWrongMethod)
 		}
 	}
@@ -192,16 +192,16 @@ func (b ElectionChanged) Kind() string {
 }
 
 func (b ElectionChanged) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.ID)
+	e, err := requireByID(m.Elections, b.ID)
 	if err != nil {
 		return err
 	}
-	hasOwnNominees := slices.ContainsFunc(t.Nominees, func(*Nominee) bool { return t.From == "" })
+	hasOwnNominees := slices.ContainsFunc(e.Nominees, func(*Nominee) bool { return e.From == "" })
 	return firstError(
-		m.checkNotVotedOn(t),
+		m.checkNotVotedOn(e),
 		m.checkElectionOrAward(b.NewElection),
-		refuseIf(t.equal(b.NewElection), ErrNoChange),
-		refuseIf(b.From != t.From && hasOwnNominees, ErrStillNeeded, t.Name),
+		refuseIf(e.equal(b.NewElection), ErrNoChange),
+		refuseIf(b.From != e.From && hasOwnNominees, ErrStillNeeded, e.Name),
 	)
 }
 
@@ -215,12 +215,12 @@ func (n NewElection) equal(other NewElection) bool {
 }
 
 func (b ElectionChanged) apply(m *Meeting, _ Event) {
-	t := m.Election(b.ID)
-	if t.From != b.From {
-		t.Nominees, t.ListChanges, t.Closed = nil, nil, false
+	e := m.Election(b.ID)
+	if e.From != b.From {
+		e.Nominees, e.ListChanges, e.Closed = nil, nil, false
 	}
-	t.hasSeatsInDoubt = t.hasSeatsInDoubt && b.Rule.Quota == t.Rule.Quota
-	t.NewElection = b.NewElection
+	e.hasSeatsInDoubt = e.hasSeatsInDoubt && b.Rule.Quota == e.Rule.Quota
+	e.NewElection = b.NewElection
 	m.refreshNomineesFromWinners()
 }
 
@@ -228,19 +228,19 @@ func (b ElectionChanged) apply(m *Meeting, _ Event) {
 func (ElectionRemoved) Kind() string { return "title-removed/1" }
 
 func (b ElectionRemoved) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
 	for _, other := range m.Elections {
-		if other.From == t.ID {
+		if other.From == e.ID {
 			return refuse(ErrStillNeeded, other.Name)
 		}
 	}
-	if len(m.RoundsOn(t)) > 0 {
-		return refuse(ErrListFrozen, t.Name)
+	if len(m.RoundsOn(e)) > 0 {
+		return refuse(ErrListFrozen, e.Name)
 	}
-	if lines := m.Registrations(t.ID); len(lines) > 0 {
+	if lines := m.Registrations(e.ID); len(lines) > 0 {
 		return refuse(ErrStillNeeded, m.RegisteredName(lines[0]))
 	}
 	return nil
@@ -343,8 +343,8 @@ const (
 	Options     Recipients = "options"     // nobody: the meeting chooses between things, such as sites or books
 )
 
-// IsChoice reports whether the candidates of t are [Options]. It returns false if t is nil.
-func (t *Election) IsChoice() bool { return t != nil && t.Office == Award && t.For == Options }
+// IsChoice reports whether the candidates of e are [Options]. It returns false if e is nil.
+func (e *Election) IsChoice() bool { return e != nil && e.Office == Award && e.For == Options }
 
 // IsAward reports whether n honours or grades its candidates. It returns false for an election,
 // and for a choice between [Options], whose Office is also [Award].
@@ -391,37 +391,37 @@ type Ceiling struct {
 	Source string         `json:"source"`
 }
 
-// AboveCeiling reports whether the award t has more winners than its [Ceiling]
+// AboveCeiling reports whether the award e has more winners than its [Ceiling]
 // allows. The parameter "pending" is the number of further winners who are not
 // yet declared. AboveCeiling also returns the number of winners and the total
 // to which the limit applies. That total is the number of members or, if the
 // candidates are the winners of another vote, the number of those winners.
-func (m *Meeting) AboveCeiling(t *Election, pending int) (winners, base int, above bool) {
-	if t.Ceiling == (Ceiling{}) {
+func (m *Meeting) AboveCeiling(e *Election, pending int) (winners, base int, above bool) {
+	if e.Ceiling == (Ceiling{}) {
 		return 0, 0, false
 	}
 	base = m.Turnout().Members
-	if source := m.Election(t.From); source != nil {
+	if source := m.Election(e.From); source != nil {
 		base = len(m.Winners(source))
 	}
-	winners = len(m.Winners(t)) + pending
-	return winners, base, int64(winners)*t.Ceiling.Share.Den > t.Ceiling.Share.Num*int64(base)
+	winners = len(m.Winners(e)) + pending
+	return winners, base, int64(winners)*e.Ceiling.Share.Den > e.Ceiling.Share.Num*int64(base)
 }
 
 // Awards reports whether the meeting may propose awards as well as hold
 // elections.
 func (m *Meeting) Awards() bool {
 	return m.Info.conventions().expectsAwards ||
-		slices.ContainsFunc(m.Elections, func(t *Election) bool {
-			return t.IsAward() && !t.GivesEveryCandidateAGrade()
+		slices.ContainsFunc(m.Elections, func(e *Election) bool {
+			return e.IsAward() && !e.GivesEveryCandidateAGrade()
 		})
 }
 
-// OnlyProposes reports whether t is an award that the meeting recommends to
+// OnlyProposes reports whether e is an award that the meeting recommends to
 // another body, rather than an office or a prize that the meeting gives itself.
-func (m *Meeting) OnlyProposes(t *Election) bool {
+func (m *Meeting) OnlyProposes(e *Election) bool {
 	ownPrize := m.Info.conventions().givesOwnAwards && m.Info.Addressee == ""
-	return !ownPrize && t.WinnersNeedOutsideApproval()
+	return !ownPrize && e.WinnersNeedOutsideApproval()
 }
 
 // VerbChosen sets the verb with which documents and slides report the winners of
@@ -439,32 +439,32 @@ var _ = registerEvent[VerbChosen]()
 func (VerbChosen) Kind() string { return "verb-chosen/1" }
 
 func (b VerbChosen) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	return firstError(refuseIf(t.Office != Award, ErrWrongMethod), refuseIf(t.verb == b.Verb, ErrNoChange))
+	return firstError(refuseIf(e.Office != Award, ErrWrongMethod), refuseIf(e.verb == b.Verb, ErrNoChange))
 }
 
 func (b VerbChosen) apply(m *Meeting, _ Event) { m.Election(b.Election).verb = b.Verb }
 
 // VerbForAwardResult returns the verb with which documents report the winners
-// of the award t, such as "recommends"; see [VerbChosen]. It returns "" if none
-// was chosen, or if t is nil or an election to an office.
-func (t *Election) VerbForAwardResult() string {
-	if t == nil || t.Office != Award {
+// of the award e, such as "recommends"; see [VerbChosen]. It returns "" if none
+// was chosen, or if e is nil or an election to an office.
+func (e *Election) VerbForAwardResult() string {
+	if e == nil || e.Office != Award {
 		return ""
 	}
-	return t.verb
+	return e.verb
 }
 
 // WinnersNeedOutsideApproval reports whether the meeting only recommends the
-// winners of the award t, and another organisation makes the final decision.
+// winners of the award e, and another organisation makes the final decision.
 //
 // It is false for an election, for a vote that grades every candidate, and for
 // an award that is granted [ByMeeting].
-func (t *Election) WinnersNeedOutsideApproval() bool {
-	return t.Office == Award && !t.GivesEveryCandidateAGrade() && t.GrantedBy() != ByMeeting
+func (e *Election) WinnersNeedOutsideApproval() bool {
+	return e.Office == Award && !e.GivesEveryCandidateAGrade() && e.GrantedBy() != ByMeeting
 }
 
 // Grantor is the authority that grants an award.
@@ -521,16 +521,16 @@ func GrantorOf(award, verb string) Grantor {
 	return ByAddressee
 }
 
-// GrantedBy returns who grants the award t: the stored choice, or else the
+// GrantedBy returns who grants the award e: the stored choice, or else the
 // proposal of [GrantorOf].
-func (t *Election) GrantedBy() Grantor {
-	if t.IsChoice() {
+func (e *Election) GrantedBy() Grantor {
+	if e.IsChoice() {
 		return ByMeeting
 	}
-	if t.Grantor != "" {
-		return t.Grantor
+	if e.Grantor != "" {
+		return e.Grantor
 	}
-	return GrantorOf(t.OnPaper(), t.verb)
+	return GrantorOf(e.OnPaper(), e.verb)
 }
 
 // joinEach returns every phrase that consists of one of the starts and one of the

@@ -22,26 +22,26 @@ import (
 // sortDrawnNominees puts each drawn list that has not been voted on in the order of its source. An
 // order that the secretary gave the list itself comes first.
 func (m *Meeting) sortDrawnNominees() {
-	for _, t := range m.Elections { // a source comes before the lists that draw on it
-		if source := m.Election(t.From); source != nil && m.LastRound(t) == nil {
-			t.Nominees = inBallotOrder(inBallotOrder(t.Nominees, nomineeIDs(source.Nominees)), t.order)
+	for _, e := range m.Elections { // a source comes before the lists that draw on it
+		if source := m.Election(e.From); source != nil && m.LastRound(e) == nil {
+			e.Nominees = inBallotOrder(inBallotOrder(e.Nominees, nomineeIDs(source.Nominees)), e.order)
 		}
 	}
 }
 
-// nomineesByVotes returns the nominees for t in the order of earlier releases. That differs from
-// t.Nominees only for a drawn list.
-func (t *Election) nomineesByVotes() []*Nominee {
-	if t.From == "" {
-		return t.Nominees
+// nomineesByVotes returns the nominees for e in the order of earlier releases. That differs from
+// e.Nominees only for a drawn list.
+func (e *Election) nomineesByVotes() []*Nominee {
+	if e.From == "" {
+		return e.Nominees
 	}
-	return inBallotOrder(t.Nominees, t.byVotes)
+	return inBallotOrder(e.Nominees, e.byVotes)
 }
 
-// listedByVotes returns a copy of t whose nominees are those of [Election.nomineesByVotes].
-func (t *Election) listedByVotes() *Election {
-	earlier := *t
-	earlier.Nominees = t.nomineesByVotes()
+// listedByVotes returns a copy of e whose nominees are those of [Election.nomineesByVotes].
+func (e *Election) listedByVotes() *Election {
+	earlier := *e
+	earlier.Nominees = e.nomineesByVotes()
 	return &earlier
 }
 
@@ -53,22 +53,22 @@ func (m *Meeting) fitsListsByVotes(b Body, at time.Time, err error) bool {
 	}
 
 	earlier := *m
-	earlier.Elections = slice.Map(m.Elections, func(t *Election) *Election { return t.listedByVotes() })
+	earlier.Elections = slice.Map(m.Elections, func(e *Election) *Election { return e.listedByVotes() })
 	return b.check(&earlier, at) == nil
 }
 
-// keepListAsVoted lists the nominees for t by votes if its first round, which is about to open with
+// keepListAsVoted lists the nominees for e by votes if its first round, which is about to open with
 // the given candidates, has that order. The list then agrees with the ballot papers of an earlier release.
-func (m *Meeting) keepListAsVoted(t *Election, candidates []Candidate) {
-	if t.From == "" || m.LastRound(t) != nil {
+func (m *Meeting) keepListAsVoted(e *Election, candidates []Candidate) {
+	if e.From == "" || m.LastRound(e) != nil {
 		return
 	}
 
-	byVotes := t.nomineesByVotes()
+	byVotes := e.nomineesByVotes()
 	listed := filter(candidates, func(c Candidate) bool { return indexByID(byVotes, c.ID) >= 0 })
 	compare := func(a, b Candidate) int { return indexByID(byVotes, a.ID) - indexByID(byVotes, b.ID) }
 	if slices.IsSortedFunc(listed, compare) {
-		t.Nominees = byVotes
+		e.Nominees = byVotes
 	}
 }
 
@@ -114,7 +114,7 @@ func (m *Meeting) EventToWithdrawWinnersOf(finishedElection *Election) WinnersDr
 // the given election every candidate who has already won another election. The
 // payload is empty if there is nobody to withdraw.
 func (m *Meeting) EventToWithdrawOfficeHoldersFrom(election *Election) WinnersDropped {
-	return m.eventToWithdrawOfficeHolders(func(t *Election, _ []*Election) bool { return t == election })
+	return m.eventToWithdrawOfficeHolders(func(e *Election, _ []*Election) bool { return e == election })
 }
 
 // eventToWithdrawOfficeHolders returns the event payload that withdraws
@@ -127,13 +127,13 @@ func (m *Meeting) EventToWithdrawOfficeHoldersFrom(election *Election) WinnersDr
 func (m *Meeting) eventToWithdrawOfficeHolders(
 	shouldWithdraw func(list *Election, held []*Election) bool,
 ) (b WinnersDropped) {
-	for _, t := range m.Elections {
-		if t.Office == Award || t.GivesEveryCandidateAGrade() || m.checkNomineesNotFrozen(t) != nil {
+	for _, e := range m.Elections {
+		if e.Office == Award || e.GivesEveryCandidateAGrade() || m.checkNomineesNotFrozen(e) != nil {
 			continue
 		}
-		for _, c := range m.remainingCandidates(t) {
-			if held := m.Holds(t, c); len(held) > 0 && shouldWithdraw(t, held) {
-				b.Nominees = append(b.Nominees, ListedNominee{t.ID, c.ID})
+		for _, c := range m.remainingCandidates(e) {
+			if held := m.Holds(e, c); len(held) > 0 && shouldWithdraw(e, held) {
+				b.Nominees = append(b.Nominees, ListedNominee{e.ID, c.ID})
 			}
 		}
 	}
@@ -152,7 +152,7 @@ func (b WinnersDropped) check(m *Meeting, at time.Time) error {
 
 func (b WinnersDropped) checkCanApplyOnLoad(m *Meeting) error {
 	for _, n := range b.Nominees {
-		if t := m.Election(n.Election); t == nil || indexByID(t.Nominees, n.Nominee) < 0 {
+		if e := m.Election(n.Election); e == nil || indexByID(e.Nominees, n.Nominee) < 0 {
 			return refuse(ErrUnknown, n.Nominee)
 		}
 	}
@@ -161,21 +161,21 @@ func (b WinnersDropped) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b WinnersDropped) apply(m *Meeting, e Event) {
 	for _, dropped := range b.Nominees {
-		t := m.Election(dropped.Election)
-		n := findByID(t.Nominees, dropped.Nominee)
+		election := m.Election(dropped.Election)
+		n := findByID(election.Nominees, dropped.Nominee)
 		n.Standing, n.Reason, n.TookOtherPost = Withdrawn, "", true
-		m.logNomineeListChange(t, WinnersDropped{[]ListedNominee{dropped}}, e)
-		if len(m.remainingCandidates(t)) == 0 { // someone else can now be nominated
-			m.reopenNominations(t, e)
+		m.logNomineeListChange(election, WinnersDropped{[]ListedNominee{dropped}}, e)
+		if len(m.remainingCandidates(election)) == 0 { // someone else can now be nominated
+			m.reopenNominations(election, e)
 		}
 	}
 }
 
 // NomineeHoldsOtherOffice reports whether the nominee n currently holds an
-// office other than t. An office does not count if its election was voided, or
+// office other than e. An office does not count if its election was voided, or
 // if the nominee declined it.
-func (m *Meeting) NomineeHoldsOtherOffice(t *Election, n *Nominee) bool {
-	return len(m.Holds(t, Candidate{n.ID, m.NomineeName(n), n.Unit})) > 0
+func (m *Meeting) NomineeHoldsOtherOffice(e *Election, n *Nominee) bool {
+	return len(m.Holds(e, Candidate{n.ID, m.NomineeName(n), n.Unit})) > 0
 }
 
 // restoreDroppedNominees puts back the candidates who were withdrawn because
@@ -183,9 +183,9 @@ func (m *Meeting) NomineeHoldsOtherOffice(t *Election, n *Nominee) bool {
 // that office. It does not change an election that has had a vote. A win
 // lasts while its count is being corrected.
 func (m *Meeting) restoreDroppedNominees() {
-	for _, t := range m.Elections {
-		for _, n := range t.Nominees {
-			if !n.TookOtherPost || m.LastRound(t) != nil || m.NomineeHoldsOtherOffice(t, n) {
+	for _, e := range m.Elections {
+		for _, n := range e.Nominees {
+			if !n.TookOtherPost || m.LastRound(e) != nil || m.NomineeHoldsOtherOffice(e, n) {
 				continue
 			}
 			awaitsCorrection := func(r *Round) bool { return r.Reopened != nil && m.wasDeclaredWinner(r, n) }
@@ -193,7 +193,7 @@ func (m *Meeting) restoreDroppedNominees() {
 				continue
 			}
 			n.Standing, n.Reason, n.TookOtherPost = Eligible, "", false
-			t.ListChanges = filter(t.ListChanges, func(change ListChange) bool {
+			e.ListChanges = filter(e.ListChanges, func(change ListChange) bool {
 				dropped, ok := change.Body.(WinnersDropped)
 				return !ok || dropped.Nominees[0].Nominee != n.ID
 			})
@@ -228,19 +228,19 @@ var _ = registerEvent[NomineesGrouped]()
 func (NomineesGrouped) Kind() string { return "nominees-grouped/1" }
 
 func (b NomineesGrouped) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
 	for _, id := range b.Nominees {
-		if _, err := requireByID(t.Nominees, id); err != nil {
+		if _, err := requireByID(e.Nominees, id); err != nil {
 			return err
 		}
 	}
-	changes := slices.ContainsFunc(t.Nominees, func(n *Nominee) bool { return b.groupAfterEvent(n) != n.Group })
+	changes := slices.ContainsFunc(e.Nominees, func(n *Nominee) bool { return b.groupAfterEvent(n) != n.Group })
 	return firstError(
-		m.checkNotVotedOn(t),
-		refuseIf(t.From != "", ErrDrawn, t.Name),
+		m.checkNotVotedOn(e),
+		refuseIf(e.From != "", ErrDrawn, e.Name),
 		checkNotBlank(b.Group.Name),
 		refuseIf(!changes, ErrNoChange),
 	)
@@ -260,32 +260,32 @@ func (b NomineesGrouped) groupAfterEvent(n *Nominee) NomineeGroup {
 }
 
 func (b NomineesGrouped) apply(m *Meeting, _ Event) {
-	t := m.Election(b.Election)
-	position := map[NomineeGroup]int{{}: len(t.Nominees)}
-	for i, n := range t.Nominees {
+	e := m.Election(b.Election)
+	position := map[NomineeGroup]int{{}: len(e.Nominees)}
+	for i, n := range e.Nominees {
 		n.Group = b.groupAfterEvent(n)
 		if _, seen := position[n.Group]; !seen {
 			position[n.Group] = i
 		}
 	}
-	slices.SortStableFunc(t.Nominees, func(x, y *Nominee) int {
+	slices.SortStableFunc(e.Nominees, func(x, y *Nominee) int {
 		return cmp.Compare(position[x.Group], position[y.Group])
 	})
 }
 
 // GroupsOf returns the heading, such as "Managers", under which each candidate
-// appears on the ballot paper for t. Only secret votes that grade their
+// appears on the ballot paper for e. Only secret votes that grade their
 // candidates have headings. It returns nil for any other vote, or if no
 // candidate has a heading.
-func (t *Election) GroupsOf(candidates []Candidate) []NomineeGroup {
+func (e *Election) GroupsOf(candidates []Candidate) []NomineeGroup {
 	inGroup := func(n *Nominee) bool { return n.Group != NomineeGroup{} }
-	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() ||
-		!ballot.GradesEveryCandidate(t.Rule.Rule) {
+	if !slices.ContainsFunc(e.Nominees, inGroup) || !e.Rule.Method.Secret() ||
+		!ballot.GradesEveryCandidate(e.Rule.Rule) {
 		return nil
 	}
 	groups := make([]NomineeGroup, len(candidates))
 	for i, c := range candidates {
-		if n := findByID(t.Nominees, c.ID); n != nil {
+		if n := findByID(e.Nominees, c.ID); n != nil {
 			groups[i] = n.Group
 		}
 	}

@@ -55,12 +55,12 @@ func (m *Meeting) NomineeName(n *Nominee) string {
 	return n.Name
 }
 
-// Candidates returns the eligible nominees for t, in ballot paper order. It leaves out those whose
+// Candidates returns the eligible nominees for e, in ballot paper order. It leaves out those whose
 // nomination has ended; see [NominationsReopened.DropsRejected].
-func (m *Meeting) Candidates(t *Election) []Candidate {
+func (m *Meeting) Candidates(e *Election) []Candidate {
 	var out []Candidate
-	ended := m.endedNominations(t)
-	for _, n := range t.Nominees {
+	ended := m.endedNominations(e)
+	for _, n := range e.Nominees {
 		if n.Standing == Eligible && !ended[n.ID] {
 			out = append(out, Candidate{n.ID, m.NomineeName(n), n.Unit})
 		}
@@ -105,22 +105,22 @@ var _ = registerEvent[NomineeRemoved]()
 func (NomineeRemoved) Kind() string { return "nominee-removed/1" }
 
 func (b NomineeRemoved) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	n, err := requireByID(t.Nominees, b.Nominee)
+	n, err := requireByID(e.Nominees, b.Nominee)
 	if err != nil {
 		return err
 	}
-	onBallot := slices.ContainsFunc(m.RoundsOn(t), func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 })
-	return firstError(m.checkNominationsOpen(t), refuseIf(onBallot, ErrListFrozen, t.Name))
+	onBallot := slices.ContainsFunc(m.RoundsOn(e), func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 })
+	return firstError(m.checkNominationsOpen(e), refuseIf(onBallot, ErrListFrozen, e.Name))
 }
 
 func (b NomineeRemoved) apply(m *Meeting, _ Event) {
-	t := m.Election(b.Election)
-	t.Nominees = removeByID(t.Nominees, b.Nominee)
-	t.ListChanges = slices.DeleteFunc(t.ListChanges, func(change ListChange) bool {
+	e := m.Election(b.Election)
+	e.Nominees = removeByID(e.Nominees, b.Nominee)
+	e.ListChanges = slices.DeleteFunc(e.ListChanges, func(change ListChange) bool {
 		switch body := change.Body.(type) {
 		case Nominated:
 			return body.ID == b.Nominee
@@ -165,11 +165,11 @@ var (
 func (Nominated) Kind() string { return "nominated/1" }
 
 func (b Nominated) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	return firstError(m.checkNominee(b.NewNominee, m.nomineeNameSet(t)), m.checkNominationsOpen(t), m.checkNewID(b.ID))
+	return firstError(m.checkNominee(b.NewNominee, m.nomineeNameSet(e)), m.checkNominationsOpen(e), m.checkNewID(b.ID))
 }
 
 // checkNominee returns an error if the nominee is blank, is an unknown or
@@ -197,11 +197,11 @@ func (m *Meeting) checkNominee(n NewNominee, taken map[string]bool) error {
 	return err
 }
 
-// nomineeNameSet returns the names of the nominees for the election or award t,
+// nomineeNameSet returns the names of the nominees for the election or award e,
 // normalised for comparison. A name is free again once its nomination has ended.
-func (m *Meeting) nomineeNameSet(t *Election) map[string]bool {
-	taken, ended := map[string]bool{}, m.endedNominations(t)
-	for _, n := range t.Nominees {
+func (m *Meeting) nomineeNameSet(e *Election) map[string]bool {
+	taken, ended := map[string]bool{}, m.endedNominations(e)
+	for _, n := range e.Nominees {
 		switch u := m.Unit(n.Unit); {
 		case ended[n.ID]:
 		case u != nil:
@@ -214,50 +214,50 @@ func (m *Meeting) nomineeNameSet(t *Election) map[string]bool {
 }
 
 // checkNominationsOpen returns an error if nominees cannot be added to the
-// election or award t. That is so if its candidates are the winners of another
+// election or award e. That is so if its candidates are the winners of another
 // vote, if voting has begun, or if nominations are closed.
-func (m *Meeting) checkNominationsOpen(t *Election) error {
+func (m *Meeting) checkNominationsOpen(e *Election) error {
 	return firstError(
-		refuseIf(t.From != "", ErrDrawn, t.Name),
-		m.checkNomineesNotFrozen(t),
-		refuseIf(t.Closed, ErrNominationsClosed, t.Name),
+		refuseIf(e.From != "", ErrDrawn, e.Name),
+		m.checkNomineesNotFrozen(e),
+		refuseIf(e.Closed, ErrNominationsClosed, e.Name),
 	)
 }
 
 func (b Nominated) apply(m *Meeting, e Event) {
-	t := m.Election(b.Election)
-	m.logNomineeListChange(t, b, e)
-	t.Nominees = append(t.Nominees, &Nominee{NewNominee: b.NewNominee, Standing: Eligible})
+	election := m.Election(b.Election)
+	m.logNomineeListChange(election, b, e)
+	election.Nominees = append(election.Nominees, &Nominee{NewNominee: b.NewNominee, Standing: Eligible})
 }
 
 // Kind returns the name and version of the event in the record.
 func (NomineeRuled) Kind() string { return "nominee-ruled/1" }
 
 func (b NomineeRuled) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	n, err := requireByID(t.Nominees, b.Nominee)
+	n, err := requireByID(e.Nominees, b.Nominee)
 	if err != nil {
 		return err
 	}
-	withdrawsBeforeVote := n.Standing == Eligible && b.Standing == Withdrawn && m.LastRound(t) == nil
+	withdrawsBeforeVote := n.Standing == Eligible && b.Standing == Withdrawn && m.LastRound(e) == nil
 	return firstError(
-		m.checkNomineesNotFrozen(t),
+		m.checkNomineesNotFrozen(e),
 		// A nominee who has been elected must decline the seat instead.
-		refuseIf(n.Standing == Eligible && indexByID(m.remainingCandidates(t), n.ID) < 0, ErrListFrozen, t.Name),
+		refuseIf(n.Standing == Eligible && indexByID(m.remainingCandidates(e), n.ID) < 0, ErrListFrozen, e.Name),
 		checkOneOf(b.Standing, Eligible, Withdrawn, Ineligible),
-		refuseIf(t.Closed && !withdrawsBeforeVote, ErrNominationsClosed, t.Name),
+		refuseIf(e.Closed && !withdrawsBeforeVote, ErrNominationsClosed, e.Name),
 		refuseIf(n.Standing == b.Standing && n.Reason == b.Reason, ErrStatusTwice, m.NomineeName(n)),
 		refuseIf(b.Standing == Ineligible && name.Normalize(b.Reason) == "", ErrReason),
 	)
 }
 
 func (b NomineeRuled) apply(m *Meeting, e Event) {
-	t := m.Election(b.Election)
-	m.logNomineeListChange(t, b, e)
-	n := findByID(t.Nominees, b.Nominee)
+	election := m.Election(b.Election)
+	m.logNomineeListChange(election, b, e)
+	n := findByID(election.Nominees, b.Nominee)
 	n.Standing, n.Reason, n.TookOtherPost = b.Standing, b.Reason, false
 }
 
@@ -265,43 +265,43 @@ func (b NomineeRuled) apply(m *Meeting, e Event) {
 func (NomineeChanged) Kind() string { return "nominee-changed/1" }
 
 func (b NomineeChanged) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	n, err := requireByID(t.Nominees, b.ID)
+	n, err := requireByID(e.Nominees, b.ID)
 	if err != nil {
 		return err
 	}
 	if b.Unit != n.Unit || b.Name != n.Name {
-		taken := m.nomineeNameSet(t)
+		taken := m.nomineeNameSet(e)
 		delete(taken, name.Recorded(m.NomineeName(n)))
-		votedOn := slices.ContainsFunc(m.DeclaredOn(t), func(r *Round) bool {
+		votedOn := slices.ContainsFunc(m.DeclaredOn(e), func(r *Round) bool {
 			return indexByID(r.Candidates, n.ID) >= 0
 		})
 		err = firstError(
-			m.checkNominationsOpen(t),
-			refuseIf(votedOn, ErrListFrozen, t.Name),
+			m.checkNominationsOpen(e),
+			refuseIf(votedOn, ErrListFrozen, e.Name),
 			m.checkNominee(b.NewNominee, taken),
 		)
 	}
 	return firstError(
 		err,
-		refuseIf(t.From != "", ErrDrawn, t.Name),
+		refuseIf(e.From != "", ErrDrawn, e.Name),
 		refuseIf(n.NewNominee == b.NewNominee && n.Reason == b.Reason, ErrNoChange),
 		refuseIf(n.Standing == Ineligible && name.Normalize(b.Reason) == "", ErrReason),
 	)
 }
 
 func (b NomineeChanged) apply(m *Meeting, _ Event) {
-	t := m.Election(b.Election)
-	n := findByID(t.Nominees, b.ID)
+	e := m.Election(b.Election)
+	n := findByID(e.Nominees, b.ID)
 	n.NewNominee, n.Reason = b.NewNominee, b.Reason
-	for i, c := range slices.Backward(t.ListChanges) {
+	for i, c := range slices.Backward(e.ListChanges) {
 		// Correct the reason in the nominee's latest ruling too.
 		if last, ok := c.Body.(NomineeRuled); ok && last.Nominee == b.ID {
 			last.Reason = b.Reason
-			t.ListChanges[i].Body = last
+			e.ListChanges[i].Body = last
 			break
 		}
 	}
@@ -312,35 +312,35 @@ func (b NomineeChanged) apply(m *Meeting, _ Event) {
 func (NominationsClosed) Kind() string { return "nominations-closed/1" }
 
 func (b NominationsClosed) check(m *Meeting, at time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
 	return firstError(
 		m.checkRunning(at),
-		refuseIf(t.Closed, ErrNominationsClosed, t.Name),
-		m.checkQualifyingVoteDecided(t),
-		refuseIf(!m.HasListToClose(t), ErrNoCandidates, t.Name),
+		refuseIf(e.Closed, ErrNominationsClosed, e.Name),
+		m.checkQualifyingVoteDecided(e),
+		refuseIf(!m.HasListToClose(e), ErrNoCandidates, e.Name),
 	)
 }
 
-// HasListToClose reports whether t has a candidate once its nominations close. If nobody was added
+// HasListToClose reports whether e has a candidate once its nominations close. If nobody was added
 // after a reopening, the list is again as it was for the last round.
-func (m *Meeting) HasListToClose(t *Election) bool {
-	last := m.LastRound(t)
-	return len(m.remainingCandidates(t)) > 0 || (last != nil && last.dropsRejected && !m.hasNewListAfter(last))
+func (m *Meeting) HasListToClose(e *Election) bool {
+	last := m.LastRound(e)
+	return len(m.remainingCandidates(e)) > 0 || (last != nil && last.dropsRejected && !m.hasNewListAfter(last))
 }
 
 func (b NominationsClosed) apply(m *Meeting, e Event) {
-	t := m.Election(b.Election)
-	m.logNomineeListChange(t, b, e)
-	t.Closed = true
-	if last := m.LastRound(t); last != nil {
+	election := m.Election(b.Election)
+	m.logNomineeListChange(election, b, e)
+	election.Closed = true
+	if last := m.LastRound(election); last != nil {
 		last.reopensNominations = m.hasNewListAfter(last)
 		last.dropsRejected = last.dropsRejected && last.reopensNominations
 	}
-	if t.ClosedIn == "" {
-		t.ClosedIn = m.itemIDForBusiness(nominationsFor(t.ID))
+	if election.ClosedIn == "" {
+		election.ClosedIn = m.itemIDForBusiness(nominationsFor(election.ID))
 	}
 }
 
@@ -351,8 +351,8 @@ func (b NominationsReopened) Kind() string {
 }
 
 func (b NominationsReopened) withDerivedFields(m *Meeting) Body {
-	if t := m.Election(b.Election); t != nil {
-		last := m.LastRound(t)
+	if e := m.Election(b.Election); e != nil {
+		last := m.LastRound(e)
 		b.BetweenRounds = last != nil && !last.Renominates()
 		b.DropsRejected = b.DropsRejected && last != nil && len(last.rejectedCandidates()) > 0
 	}
@@ -360,28 +360,28 @@ func (b NominationsReopened) withDerivedFields(m *Meeting) Body {
 }
 
 func (b NominationsReopened) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	return m.checkCanReopen(t)
+	return m.checkCanReopen(e)
 }
 
 func (b NominationsReopened) apply(m *Meeting, e Event) {
-	t := m.Election(b.Election)
-	m.logNomineeListChange(t, b, e)
-	t.Closed = false
-	if last := m.LastRound(t); last != nil {
+	election := m.Election(b.Election)
+	m.logNomineeListChange(election, b, e)
+	election.Closed = false
+	if last := m.LastRound(election); last != nil {
 		last.ChosenForNext = nil // it would exclude the new nominees
 		last.reopensNominations = last.reopensNominations || !last.Renominates()
 		last.dropsRejected = last.dropsRejected || b.DropsRejected
 	}
 }
 
-// checkQualifyingVoteDecided returns ErrSourcePending if t takes its candidates
+// checkQualifyingVoteDecided returns ErrSourcePending if e takes its candidates
 // from the winners of another vote and these are not known yet.
-func (m *Meeting) checkQualifyingVoteDecided(t *Election) error {
-	source := m.Election(t.From)
+func (m *Meeting) checkQualifyingVoteDecided(e *Election) error {
+	source := m.Election(e.From)
 	if source == nil {
 		return nil
 	}
@@ -399,9 +399,9 @@ func (m *Meeting) checkQualifyingVoteDecided(t *Election) error {
 // are reopened. A list that has been voted on is left alone, because later
 // winners were not on its ballot papers.
 func (m *Meeting) refreshNomineesFromWinners() {
-	for _, t := range m.Elections {
-		source := m.Election(t.From)
-		if source == nil || m.checkNotVotedOn(t) != nil {
+	for _, e := range m.Elections {
+		source := m.Election(e.From)
+		if source == nil || m.checkNotVotedOn(e) != nil {
 			continue
 		}
 		if last := m.LastRound(source); last != nil && last.Reopened != nil { // the list waits for the correction
@@ -415,14 +415,14 @@ func (m *Meeting) refreshNomineesFromWinners() {
 			}
 			n := Nominee{NewNominee: from.NewNominee, Standing: Eligible}
 			n.By = source.Name
-			if old := findByID(t.Nominees, n.ID); old != nil {
+			if old := findByID(e.Nominees, n.ID); old != nil {
 				n.Standing, n.Reason, n.TookOtherPost = old.Standing, old.Reason, old.TookOtherPost
 			}
 			drawn = append(drawn, &n)
 		}
-		drawn = inBallotOrder(drawn, t.order)
-		same := slices.EqualFunc(t.nomineesByVotes(), drawn, func(a, b *Nominee) bool { return *a == *b })
-		t.Nominees, t.byVotes, t.Closed = drawn, nomineeIDs(drawn), t.Closed && same
+		drawn = inBallotOrder(drawn, e.order)
+		same := slices.EqualFunc(e.nomineesByVotes(), drawn, func(a, b *Nominee) bool { return *a == *b })
+		e.Nominees, e.byVotes, e.Closed = drawn, nomineeIDs(drawn), e.Closed && same
 	}
 	m.sortDrawnNominees()
 }
@@ -440,14 +440,14 @@ var _ = registerEvent[NominatedAll]()
 func (NominatedAll) Kind() string { return "nominated-all/1" }
 
 func (b NominatedAll) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
 	if len(b.Nominees) == 0 {
 		return refuse(ErrEmpty)
 	}
-	taken := m.nomineeNameSet(t)
+	taken := m.nomineeNameSet(e)
 	var added []ID
 	for _, n := range b.Nominees {
 		if err := m.checkNominee(n, taken); err != nil {
@@ -455,7 +455,7 @@ func (b NominatedAll) check(m *Meeting, _ time.Time) error {
 		}
 		added = append(added, n.ID)
 	}
-	return firstError(m.checkNominationsOpen(t), m.checkNewIDs(added))
+	return firstError(m.checkNominationsOpen(e), m.checkNewIDs(added))
 }
 
 func (b NominatedAll) apply(m *Meeting, e Event) {
@@ -465,13 +465,13 @@ func (b NominatedAll) apply(m *Meeting, e Event) {
 }
 
 // TopByScore returns those of the n highest-scoring members who are not yet
-// nominated for the award t. It ignores members who resigned or whose
-// registration for t was struck off. If several tie for nth place, all are
+// nominated for the award e. It ignores members who resigned or whose
+// registration for e was struck off. If several tie for nth place, all are
 // included and the second result is true.
-func (m *Meeting) TopByScore(t *Election, n int) (top []*Unit, tied bool) {
-	taken, last, seen := m.nomineeNameSet(t), Points(0), 0
+func (m *Meeting) TopByScore(e *Election, n int) (top []*Unit, tied bool) {
+	taken, last, seen := m.nomineeNameSet(e), Points(0), 0
 	for _, r := range m.Ranking() {
-		if m.StruckFrom(t.ID, r.Unit.ID) != nil || r.Unit.Resigned != nil {
+		if m.StruckFrom(e.ID, r.Unit.ID) != nil || r.Unit.Resigned != nil {
 			continue
 		}
 		if seen >= n && (n == 0 || r.Total != last) {
@@ -486,11 +486,11 @@ func (m *Meeting) TopByScore(t *Election, n int) (top []*Unit, tied bool) {
 	return top, tied
 }
 
-// RegisteredFor returns the valid registrations for the award t whose
+// RegisteredFor returns the valid registrations for the award e whose
 // registrants have not been nominated yet, in the order entered.
-func (m *Meeting) RegisteredFor(t *Election) []*Registration {
-	taken := m.nomineeNameSet(t)
-	return filter(m.Registrations(t.ID), func(r *Registration) bool {
+func (m *Meeting) RegisteredFor(e *Election) []*Registration {
+	taken := m.nomineeNameSet(e)
+	return filter(m.Registrations(e.ID), func(r *Registration) bool {
 		u := m.Unit(m.NomineeFromRegistration(r, "").Unit)
 		return !r.Struck && !taken[name.Recorded(m.RegisteredName(r))] && (u == nil || u.Resigned == nil)
 	})
@@ -537,53 +537,53 @@ type Ending struct {
 	Level   string           // the level that a graded vote gave; empty if it gave none
 }
 
-// Endings returns the outcome of each nomination for t, in list order. It
+// Endings returns the outcome of each nomination for election, in list order. It
 // reveals nothing about a vote that is still open.
-func (m *Meeting) Endings(t *Election) []Ending {
+func (m *Meeting) Endings(election *Election) []Ending {
 	won := map[ID]bool{}
-	for _, w := range m.Winners(t) {
+	for _, w := range m.Winners(election) {
 		won[w.ID] = true
 	}
-	results := m.lastResultByCandidate(t)
-	last := m.LastRound(t)
+	results := m.lastResultByCandidate(election)
+	last := m.LastRound(election)
 
-	out := make([]Ending, len(t.Nominees))
-	for i, n := range t.Nominees {
+	out := make([]Ending, len(election.Nominees))
+	for i, n := range election.Nominees {
 		e := results[n.ID]
 		e.Nominee, e.Name = n, m.NomineeName(n)
 		switch {
 		case n.Standing != Eligible:
 			e.Outcome = Outcome(n.Standing)
 		case won[n.ID]:
-			e.Outcome = t.chooseAwardOrOfficeOutcome(Proposed, Elected)
-		case m.FoundIneligible(t, n.ID):
+			e.Outcome = election.chooseAwardOrOfficeOutcome(Proposed, Elected)
+		case m.FoundIneligible(election, n.ID):
 			e.Outcome = NotEligible
-		case m.HasDeclined(t, n.ID):
+		case m.HasDeclined(election, n.ID):
 			e.Outcome = Declined
-		case m.WithdrewBetweenRounds(t, n.ID):
+		case m.WithdrewBetweenRounds(election, n.ID):
 			e.Outcome = WithdrewName
 		case last == nil || e.Round == nil:
 			e.Outcome = Undecided
 		case last.State == Open && slices.ContainsFunc(last.Candidates, func(c Candidate) bool { return c.ID == n.ID }):
 			e.Outcome = Undecided
 		default:
-			e.Outcome = t.losingOutcome(e)
+			e.Outcome = election.losingOutcome(e)
 		}
 		out[i] = e
 	}
 	return out
 }
 
-// chooseAwardOrOfficeOutcome returns the first outcome if t is an award, and
-// the second if t is an election to an office.
-func (t *Election) chooseAwardOrOfficeOutcome(award, office Outcome) Outcome {
-	return outcomeIf(t.Office == Award, award, office)
+// chooseAwardOrOfficeOutcome returns the first outcome if e is an award, and
+// the second if e is an election to an office.
+func (e *Election) chooseAwardOrOfficeOutcome(award, office Outcome) Outcome {
+	return outcomeIf(e.Office == Award, award, office)
 }
 
 // losingOutcome returns the outcome for a nominee who did not win their last
 // round of voting. It returns Undecided if they are in a tie that has not been
 // settled.
-func (t *Election) losingOutcome(e Ending) Outcome {
+func (election *Election) losingOutcome(e Ending) Outcome {
 	tied, settled := e.Round.PlacingOf(e.Round.Verdict, e.Result) == StillTied, e.Round.Settlement
 	switch {
 	case e.Round.RatesEveryCandidate():
@@ -593,15 +593,15 @@ func (t *Election) losingOutcome(e Ending) Outcome {
 	case tied && settled.Way == Council:
 		return ToCouncil
 	}
-	return t.chooseAwardOrOfficeOutcome(NotProposed, NotElected)
+	return election.chooseAwardOrOfficeOutcome(NotProposed, NotElected)
 }
 
-// lastResultByCandidate returns, for each candidate of t, the last declared
+// lastResultByCandidate returns, for each candidate of election, the last declared
 // round in which they took part and their result in it. For a winner this is
 // the round they won.
-func (m *Meeting) lastResultByCandidate(t *Election) map[ID]Ending {
+func (m *Meeting) lastResultByCandidate(election *Election) map[ID]Ending {
 	out := map[ID]Ending{}
-	for _, r := range m.DeclaredOn(t) {
+	for _, r := range m.DeclaredOn(election) {
 		levels := r.GradeNameOfEachCandidate()
 		for i, c := range r.Candidates {
 			e := Ending{Round: r}
@@ -634,11 +634,11 @@ func (NomineePositionSet) Kind() string { return "nominee-position-set/1" }
 func (b NomineePositionSet) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b NomineePositionSet) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	n, err := requireByID(t.Nominees, b.Nominee)
+	n, err := requireByID(e.Nominees, b.Nominee)
 	if err != nil {
 		return err
 	}
@@ -665,15 +665,15 @@ func (NomineeSeconderSet) Kind() string { return "nominee-seconder-set/1" }
 func (b NomineeSeconderSet) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b NomineeSeconderSet) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	n, err := requireByID(t.Nominees, b.Nominee)
+	n, err := requireByID(e.Nominees, b.Nominee)
 	if err != nil {
 		return err
 	}
-	return firstError(refuseIf(t.From != "", ErrDrawn, t.Name), refuseIf(n.Seconder == b.Seconder, ErrNoChange))
+	return firstError(refuseIf(e.From != "", ErrDrawn, e.Name), refuseIf(n.Seconder == b.Seconder, ErrNoChange))
 }
 
 func (b NomineeSeconderSet) apply(m *Meeting, _ Event) {
@@ -696,15 +696,15 @@ var _ = registerEvent[NomineesOrdered]()
 func (NomineesOrdered) Kind() string { return "nominees-ordered/1" }
 
 func (b NomineesOrdered) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
 
 	keeps := func(list []*Nominee) bool { return slices.Equal(inBallotOrder(list, b.Nominees), list) }
 	return firstError(
-		refuseIf(m.openRoundOn(t) != nil, ErrRoundOpen, t.Name),
-		refuseIf(keeps(t.Nominees) && keeps(t.nomineesByVotes()), ErrNoChange), // stored events changed the latter
+		refuseIf(m.openRoundOn(e) != nil, ErrRoundOpen, e.Name),
+		refuseIf(keeps(e.Nominees) && keeps(e.nomineesByVotes()), ErrNoChange), // stored events changed the latter
 	)
 }
 
@@ -713,11 +713,11 @@ func (b NomineesOrdered) checkCanApplyOnLoad(m *Meeting) error {
 }
 
 func (b NomineesOrdered) apply(m *Meeting, _ Event) {
-	t := m.Election(b.Election)
-	if t.From != "" {
-		t.byVotes = nomineeIDs(inBallotOrder(t.nomineesByVotes(), b.Nominees))
+	e := m.Election(b.Election)
+	if e.From != "" {
+		e.byVotes = nomineeIDs(inBallotOrder(e.nomineesByVotes(), b.Nominees))
 	}
-	t.Nominees, t.order = inBallotOrder(t.Nominees, b.Nominees), b.Nominees
+	e.Nominees, e.order = inBallotOrder(e.Nominees, b.Nominees), b.Nominees
 	m.sortDrawnNominees()
 }
 
@@ -737,13 +737,13 @@ func inBallotOrder(nominees []*Nominee, order []ID) []*Nominee {
 	})
 }
 
-// sortLikeNominees puts candidates in the order of the nominees for t, if the secretary has set one.
-func (t *Election) sortLikeNominees(candidates []Candidate) {
-	if t.order == nil {
+// sortLikeNominees puts candidates in the order of the nominees for e, if the secretary has set one.
+func (e *Election) sortLikeNominees(candidates []Candidate) {
+	if e.order == nil {
 		return
 	}
 	slices.SortStableFunc(candidates, func(a, b Candidate) int {
-		return indexByID(t.Nominees, a.ID) - indexByID(t.Nominees, b.ID)
+		return indexByID(e.Nominees, a.ID) - indexByID(e.Nominees, b.ID)
 	})
 }
 

@@ -9,16 +9,16 @@ func init() {
 	goldenRecords["every-nominee-position"] = func(r *harness) { r.nominateTeacher(); r.do(Closed{}) }
 	sampleBodies = append(sampleBodies, func(r *harness) Body {
 		b := NomineePositionSet{Position: "Giáo viên"}
-		if t := findFunc(r.m.Elections, func(t *Election) bool { return len(t.Nominees) > 0 }); t != nil {
-			b.Election, b.Nominee = t.ID, t.Nominees[0].ID
+		if e := findFunc(r.m.Elections, func(e *Election) bool { return len(e.Nominees) > 0 }); e != nil {
+			b.Election, b.Nominee = e.ID, e.Nominees[0].ID
 		}
 		return b
 	})
 	outcomeTable = append(outcomeTable, "nominee-position-set/1 +")
 	randomBodies["nominee-position-set/1"] = func(d generator) Body {
 		b := NomineePositionSet{Election: d.election(), Position: d.text()}
-		if t := d.r.m.Election(b.Election); t != nil && len(t.Nominees) > 0 {
-			b.Nominee = t.Nominees[0].ID
+		if e := d.r.m.Election(b.Election); e != nil && len(e.Nominees) > 0 {
+			b.Nominee = e.Nominees[0].ID
 		}
 		return b
 	}
@@ -43,16 +43,16 @@ func init() {
 	goldenRecords["every-nominee-seconder"] = func(r *harness) { r.nominateWithSeconder(); r.do(Closed{}) }
 	sampleBodies = append(sampleBodies, func(r *harness) Body {
 		b := NomineeSeconderSet{Seconder: "Tạ Thị Mít"}
-		if t := findFunc(r.m.Elections, func(t *Election) bool { return len(t.Nominees) > 0 }); t != nil {
-			b.Election, b.Nominee = t.ID, t.Nominees[0].ID
+		if e := findFunc(r.m.Elections, func(e *Election) bool { return len(e.Nominees) > 0 }); e != nil {
+			b.Election, b.Nominee = e.ID, e.Nominees[0].ID
 		}
 		return b
 	})
 	outcomeTable = append(outcomeTable, "nominee-seconder-set/1 +")
 	randomBodies["nominee-seconder-set/1"] = func(d generator) Body {
 		b := NomineeSeconderSet{Election: d.election(), Seconder: d.text()}
-		if t := d.r.m.Election(b.Election); t != nil && len(t.Nominees) > 0 {
-			b.Nominee = t.Nominees[0].ID
+		if e := d.r.m.Election(b.Election); e != nil && len(e.Nominees) > 0 {
+			b.Nominee = e.Nominees[0].ID
 		}
 		return b
 	}
@@ -84,8 +84,8 @@ func init() {
 
 func reversedNominees(m *Meeting, election ID) NomineesOrdered {
 	b := NomineesOrdered{Election: election}
-	if t := m.Election(election); t != nil {
-		for _, n := range slices.Backward(t.Nominees) {
+	if e := m.Election(election); e != nil {
+		for _, n := range slices.Backward(e.Nominees) {
 			b.Nominees = append(b.Nominees, n.ID)
 		}
 	}

@@ -81,15 +81,15 @@ func (b ElectionsPostponed) check(m *Meeting, _ time.Time) error {
 		return refuse(ErrNotRunning)
 	}
 	for i, id := range b.Elections {
-		t, err := requireByID(m.Elections, id)
+		e, err := requireByID(m.Elections, id)
 		if err != nil {
 			return err
 		}
-		postponed := t.Postponement != nil || slices.Contains(b.Elections[:i], id)
-		last := m.LastRound(t)
+		postponed := e.Postponement != nil || slices.Contains(b.Elections[:i], id)
+		last := m.LastRound(e)
 		canWait := last == nil || (b.AfterVote && last.leavesSeatsToFill())
-		if postponed || t.Office == Award || !canWait {
-			return refuse(errNotPostponable, t.Name)
+		if postponed || e.Office == Award || !canWait {
+			return refuse(errNotPostponable, e.Name)
 		}
 	}
 	return firstError(
@@ -101,11 +101,11 @@ func (b ElectionsPostponed) check(m *Meeting, _ time.Time) error {
 
 func (b ElectionsPostponed) apply(m *Meeting, e Event) {
 	for _, id := range b.Elections {
-		t := m.Election(id)
-		t.Postponement = &Postponement{ID: b.ID, Reason: b.Reason, At: e.Occurred, item: b.Item}
-		t.Postponement.recordedUnder = m.currentItemID()
-		if last := m.LastRound(t); last != nil {
-			t.Postponement.after = last.ID
+		election := m.Election(id)
+		election.Postponement = &Postponement{ID: b.ID, Reason: b.Reason, At: e.Occurred, item: b.Item}
+		election.Postponement.recordedUnder = m.currentItemID()
+		if last := m.LastRound(election); last != nil {
+			election.Postponement.after = last.ID
 		}
 	}
 }
@@ -114,20 +114,20 @@ func (b ElectionsPostponed) apply(m *Meeting, e Event) {
 func (PostponementRemoved) Kind() string { return "postponement-removed/1" }
 
 func (b PostponementRemoved) check(m *Meeting, _ time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	return refuseIf(t.Postponement == nil, ErrNoChange)
+	return refuseIf(e.Postponement == nil, ErrNoChange)
 }
 
 func (b PostponementRemoved) apply(m *Meeting, _ Event) { m.Election(b.Election).Postponement = nil }
 
 // Postponements returns the postponements of m, each once.
 func (m *Meeting) Postponements() (list []*Postponement) {
-	for _, t := range m.Elections {
-		if t.Postponement != nil && indexByID(list, t.Postponement.ID) < 0 {
-			list = append(list, t.Postponement)
+	for _, e := range m.Elections {
+		if e.Postponement != nil && indexByID(list, e.Postponement.ID) < 0 {
+			list = append(list, e.Postponement)
 		}
 	}
 	return list
@@ -141,43 +141,43 @@ func postponementKey(election ID) EntryKey {
 	return TypedTextKey("postponed-" + cmp.Or(election, "all"))
 }
 
-// IsPostponed reports whether the election t was postponed. It returns false once a
-// further round of voting has been opened for t, unless that round was declared void.
+// IsPostponed reports whether the election e was postponed. It returns false once a
+// further round of voting has been opened for e, unless that round was declared void.
 // It also returns false once a tie that was postponed has been settled.
-func (m *Meeting) IsPostponed(t *Election) bool {
-	last, p := m.LastRound(t), t.Postponement
+func (m *Meeting) IsPostponed(e *Election) bool {
+	last, p := m.LastRound(e), e.Postponement
 	if last == nil {
-		return p != nil || m.isPostponedBySentence(t)
+		return p != nil || m.isPostponedBySentence(e)
 	}
 	return p != nil && p.after == last.ID && last.leavesSeatsToFill()
 }
 
-// isPostponedBySentence reports whether the minutes have a sentence that postpones t.
+// isPostponedBySentence reports whether the minutes have a sentence that postpones e.
 // See [postponementKey].
-func (m *Meeting) isPostponedBySentence(t *Election) bool {
-	_, postponed := m.Text(postponementKey(t.ID))
+func (m *Meeting) isPostponedBySentence(e *Election) bool {
+	_, postponed := m.Text(postponementKey(e.ID))
 	_, allPostponed := m.Text(postponementKey(""))
-	return postponed || (allPostponed && t.Office != Award)
+	return postponed || (allPostponed && e.Office != Award)
 }
 
 // IsPostponedOrSkipped reports whether the meeting has chosen not to vote on
-// the election or award t. It is true if t was postponed, if nobody stood,
+// the election or award e. It is true if e was postponed, if nobody stood,
 // or if all its agenda items were skipped, even after a tie. It is false once a
-// further vote on t has been opened, unless that vote was declared void.
-func (m *Meeting) IsPostponedOrSkipped(t *Election) bool {
-	items := m.itemsFor(voteOn(t.ID))
+// further vote on e has been opened, unless that vote was declared void.
+func (m *Meeting) IsPostponedOrSkipped(e *Election) bool {
+	items := m.itemsFor(voteOn(e.ID))
 	skipped := len(items) > 0 && !slices.ContainsFunc(items, func(it *Item) bool { return !it.Skipped })
-	if last := m.LastRound(t); last != nil {
+	if last := m.LastRound(e); last != nil {
 		skipped = skipped && indexByID(items, last.Item) >= 0 && last.leavesSeatsToFill()
 	}
-	return m.IsPostponed(t) || m.Vacancy(t) != nil || skipped
+	return m.IsPostponed(e) || m.Vacancy(e) != nil || skipped
 }
 
 // SectionForPostponement returns the section of the minutes that should report
-// the postponement of the election t. This is the agenda item for t. If t has
+// the postponement of the election e. This is the agenda item for e. If e has
 // no item, it is the current item, or OtherSection if no item is current.
-func (m *Meeting) SectionForPostponement(t *Election) SectionID {
-	items := m.itemsFor(voteOn(t.ID))
+func (m *Meeting) SectionForPostponement(e *Election) SectionID {
+	items := m.itemsFor(voteOn(e.ID))
 	switch current := m.currentItemID(); {
 	case len(items) > 0 && indexByID(items, current) < 0:
 		return ItemSection(items[0].ID)
@@ -203,10 +203,10 @@ func (m *Meeting) servesOnlyPostponedElections(it *Item) bool {
 		(slices.ContainsFunc(m.TypesOfItem(it), isOther) || slices.ContainsFunc(m.storedPlan, isOffered)) {
 		return false
 	}
-	covered := filter(m.Elections, func(t *Election) bool {
-		return slices.Contains(m.itemsFor(nominationsFor(t.ID)), it) || slices.Contains(m.itemsFor(voteOn(t.ID)), it)
+	covered := filter(m.Elections, func(e *Election) bool {
+		return slices.Contains(m.itemsFor(nominationsFor(e.ID)), it) || slices.Contains(m.itemsFor(voteOn(e.ID)), it)
 	})
-	wasNotHeld := func(t *Election) bool { return m.IsPostponed(t) && m.LastRound(t) == nil }
+	wasNotHeld := func(e *Election) bool { return m.IsPostponed(e) && m.LastRound(e) == nil }
 	return len(covered) > 0 && countFunc(covered, wasNotHeld) == len(covered)
 }
 
@@ -223,11 +223,11 @@ type Vacancy struct {
 // [Vacancy] of an election or award.
 func VacancyKey(election ID) EntryKey { return EntryKey(entrykey.Vacancy + "/" + election) }
 
-// Vacancy returns the note that nobody stood for t, or nil if there is none. The
-// note lapses if t gets a candidate or a further round.
-func (m *Meeting) Vacancy(t *Election) *Vacancy {
-	v := t.vacancy
-	if v == nil || len(m.remainingCandidates(t)) > 0 || len(m.RoundsOn(t)) != v.rounds {
+// Vacancy returns the note that nobody stood for e, or nil if there is none. The
+// note lapses if e gets a candidate or a further round.
+func (m *Meeting) Vacancy(e *Election) *Vacancy {
+	v := e.vacancy
+	if v == nil || len(m.remainingCandidates(e)) > 0 || len(m.RoundsOn(e)) != v.rounds {
 		return nil
 	}
 	return v
@@ -255,16 +255,16 @@ func (b VacancyNoted) check(m *Meeting, _ time.Time) error {
 	if m.hasNotBegun() {
 		return refuse(ErrNotRunning)
 	}
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	last := m.LastRound(t)
+	last := m.LastRound(e)
 	return firstError(
-		refuseIf(len(m.remainingCandidates(t)) > 0, errHasCandidates, t.Name),
-		refuseIf(last != nil && !last.Renominates(), ErrNoSeats, t.Name),
-		m.checkQualifyingVoteDecided(t),
-		refuseIf(b.NobodyStood == (m.Vacancy(t) != nil), ErrNoChange),
+		refuseIf(len(m.remainingCandidates(e)) > 0, errHasCandidates, e.Name),
+		refuseIf(last != nil && !last.Renominates(), ErrNoSeats, e.Name),
+		m.checkQualifyingVoteDecided(e),
+		refuseIf(b.NobodyStood == (m.Vacancy(e) != nil), ErrNoChange),
 	)
 }
 
@@ -273,10 +273,10 @@ func (b VacancyNoted) checkCanApplyOnLoad(m *Meeting) error {
 }
 
 func (b VacancyNoted) apply(m *Meeting, e Event) {
-	t := m.Election(b.Election)
-	t.vacancy = nil
+	election := m.Election(b.Election)
+	election.vacancy = nil
 	if b.NobodyStood {
-		t.vacancy = &Vacancy{m.itemForVacancy(b.Election), e.Occurred, len(m.RoundsOn(t))}
+		election.vacancy = &Vacancy{m.itemForVacancy(b.Election), e.Occurred, len(m.RoundsOn(election))}
 	}
 }
 
@@ -292,14 +292,14 @@ func (m *Meeting) itemForVacancy(election ID) ID {
 	return voting[0].ID
 }
 
-// redactVacancy removes a confidential vacancy from t. If the secretary moved it
+// redactVacancy removes a confidential vacancy from e. If the secretary moved it
 // from a confidential agenda item to a public one, it is pointed at that item.
-func (s Secrets) redactVacancy(t *Election) {
-	switch key := VacancyKey(t.ID); {
-	case t.vacancy == nil:
-	case s.isEntryInConfidentialItem(key, t.vacancy.Item):
-		t.vacancy = nil
-	case s.HasItem(t.vacancy.Item):
-		t.vacancy = &Vacancy{s.m.SectionOf(key).AgendaItemID(), t.vacancy.At, t.vacancy.rounds}
+func (s Secrets) redactVacancy(e *Election) {
+	switch key := VacancyKey(e.ID); {
+	case e.vacancy == nil:
+	case s.isEntryInConfidentialItem(key, e.vacancy.Item):
+		e.vacancy = nil
+	case s.HasItem(e.vacancy.Item):
+		e.vacancy = &Vacancy{s.m.SectionOf(key).AgendaItemID(), e.vacancy.At, e.vacancy.rounds}
 	}
 }

@@ -55,7 +55,7 @@ func TestDrawnNominees_IgnoreLaterWinnersOnceFrozen(t *testing.T) {
 	}
 }
 
-func TestTitleChanged_RemovingSourceClearsList(t *testing.T) {
+func TestElectionChanged_RemovingSourceClearsList(t *testing.T) {
 	r := newHarnessAt(t, "decided")
 	r.do(NominationsClosed{"state"})
 	free := r.m.Election("state").NewElection

@@ -181,9 +181,9 @@ func callVoteQueries(m *Meeting) {
 			_ = r.UnansweredOn(i)
 		}
 	}
-	for _, t := range m.Elections {
-		_, _ = m.NextRound(t)
-		_ = m.Endings(t)
+	for _, e := range m.Elections {
+		_, _ = m.NextRound(e)
+		_ = m.Endings(e)
 	}
 }
 

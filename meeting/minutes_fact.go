@@ -34,8 +34,8 @@ type Mentions struct {
 // a cancelled decision and an action from an earlier meeting.
 func (m *Meeting) Fact(key EntryKey) Fact {
 	if id := key.ActionID(); id != "" {
-		if d := m.findAction(id); d != nil && d.Own() {
-			return Fact{Text: d.Text, Owner: d.Owner, Due: d.Due, Mentions: d.Mentions}
+		if a := m.findAction(id); a != nil && a.Own() {
+			return Fact{Text: a.Text, Owner: a.Owner, Due: a.Due, Mentions: a.Mentions}
 		}
 	}
 	if id := key.DecisionID(); id != "" {
@@ -185,9 +185,9 @@ func (c factChange) apply(m *Meeting) {
 	switch {
 	case m.Fact(c.key) == Fact{}:
 	case c.key.ActionID() != "":
-		d := m.findAction(id)
-		d.Text, d.Owner, d.Due, d.Mentions = c.Text, c.Owner, c.Due, c.Mentions
-		d.tickedSinceEdit = false
+		a := m.findAction(id)
+		a.Text, a.Owner, a.Due, a.Mentions = c.Text, c.Owner, c.Due, c.Mentions
+		a.tickedSinceEdit = false
 	default:
 		d := m.Decision(id)
 		matter := m.decisionCategory(d)
@@ -212,22 +212,22 @@ func (c factChange) add(m *Meeting) {
 // rankActions notes the order of the actions, so that one which is deleted can return to its place.
 func (m *Meeting) rankActions() {
 	last := 0
-	for _, d := range m.allActions() {
-		last = max(last, d.rank)
+	for _, a := range m.allActions() {
+		last = max(last, a.rank)
 	}
-	for _, d := range m.Actions {
-		if d.rank == 0 {
+	for _, a := range m.Actions {
+		if a.rank == 0 {
 			last++
-			d.rank = last
+			a.rank = last
 		}
 	}
 }
 
 // restorePlaceOfLastAction moves the action that has just returned to where it was before its deletion.
 func (m *Meeting) restorePlaceOfLastAction() {
-	others, d := m.Actions[:len(m.Actions)-1], m.Actions[len(m.Actions)-1]
-	if at := slices.IndexFunc(others, func(x *Action) bool { return x.rank == 0 || x.rank > d.rank }); at >= 0 {
-		m.Actions = slices.Insert(others, at, d)
+	others, a := m.Actions[:len(m.Actions)-1], m.Actions[len(m.Actions)-1]
+	if at := slices.IndexFunc(others, func(x *Action) bool { return x.rank == 0 || x.rank > a.rank }); at >= 0 {
+		m.Actions = slices.Insert(others, at, a)
 	}
 }
 
@@ -237,8 +237,8 @@ func moveFact(id ID, fromDecisions, toDecisions *[]*Decision, fromActions, toAct
 	if d := findByID(*fromDecisions, id); d != nil {
 		*fromDecisions, *toDecisions = removeByID(*fromDecisions, id), append(*toDecisions, d)
 	}
-	if d := findFunc(*fromActions, func(d *Action) bool { return d.ID == id || d.Decision == id }); d != nil {
-		*fromActions, *toActions = removeByID(*fromActions, d.ID), append(*toActions, d)
+	if a := findFunc(*fromActions, func(a *Action) bool { return a.ID == id || a.Decision == id }); a != nil {
+		*fromActions, *toActions = removeByID(*fromActions, a.ID), append(*toActions, a)
 	}
 }
 
@@ -275,8 +275,8 @@ func (m *Meeting) linesWithCurrentBox(key EntryKey, stored EntryWording) []strin
 		return stored.Lines
 	}
 	_, _, isInText := markup.CutBox(stored.Fact.Text)
-	if d := m.findAction(key.ActionID()); d != nil && d.tickedSinceEdit && !isInText {
-		return append([]string{markup.SetBox(stored.Lines[0], d.Done)}, stored.Lines[1:]...)
+	if a := m.findAction(key.ActionID()); a != nil && a.tickedSinceEdit && !isInText {
+		return append([]string{markup.SetBox(stored.Lines[0], a.Done)}, stored.Lines[1:]...)
 	}
 	return stored.Lines
 }
@@ -292,8 +292,8 @@ func (m *Meeting) arrangeTypedLines() {
 			*item = m.SectionOf(key).AgendaItemID()
 		}
 	}
-	for _, d := range m.allActions() {
-		place(ActionKey(d.ID), &d.Item)
+	for _, a := range m.allActions() {
+		place(ActionKey(a.ID), &a.Item)
 	}
 	for _, d := range m.allDecisions() {
 		place(DecisionKey(d.ID), &d.Item)

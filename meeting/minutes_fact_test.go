@@ -64,13 +64,13 @@ func TestFact_OutlastsUndoAndRedo(t *testing.T) {
 	r.do(changeFact(key, removed))
 	r.redo()
 	r.do(typeLine(key, Fact{Text: "Gọi thợ ngay"}))
-	if d := r.m.findAction("v9"); !d.Done || d.Text != "Gọi thợ ngay" || d.Item != "i2" {
-		t.Errorf("the action that came back is %+v", d)
+	if a := r.m.findAction("v9"); !a.Done || a.Text != "Gọi thợ ngay" || a.Item != "i2" {
+		t.Errorf("the action that came back is %+v", a)
 	}
 	r.undo()
 	r.undo() // the start of the item
-	if d := r.m.findAction("v9"); d == nil || d.Done {
-		t.Errorf("after two undos the action is %+v", d)
+	if a := r.m.findAction("v9"); a == nil || a.Done {
+		t.Errorf("after two undos the action is %+v", a)
 	}
 	r.checkConsistent()
 }

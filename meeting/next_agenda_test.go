@@ -89,8 +89,8 @@ func TestNextMeeting_CarriesAssistantInItsOwnField(t *testing.T) {
 		}
 		r = newHarness(t)
 		r.do(bodies...)
-		if d := r.m.Carried()[0]; d.Owner != "An" || d.With != "Bình" {
-			t.Fatalf("the owner is %q, with %q", d.Owner, d.With)
+		if a := r.m.Carried()[0]; a.Owner != "An" || a.With != "Bình" {
+			t.Fatalf("the owner is %q, with %q", a.Owner, a.With)
 		}
 		r.do(ItemBegun{r.m.Items[0].ID}, Closed{})
 	}

@@ -100,7 +100,7 @@ func (m *Meeting) leftMinutesUnapproved(it *Item) bool {
 // advanceDatesUnder is like advanceDates for a text of an item of the last meeting. Unfinished
 // business keeps its words, because it is still about the same month or year.
 func (b nextMeetingBuilder) advanceDatesUnder(it *Item, s string) string {
-	isHeldHere := func(t *Election) bool { return b.last.ItemForElection(t.ID) == it.ID }
+	isHeldHere := func(e *Election) bool { return b.last.ItemForElection(e.ID) == it.ID }
 	isResumed := b.last.isUnfinishedItem(b.last.Item(it.ID))
 	if isResumed && !slices.ContainsFunc(b.last.Elections, isHeldHere) { // the name of an election advances
 		return s
@@ -108,9 +108,9 @@ func (b nextMeetingBuilder) advanceDatesUnder(it *Item, s string) string {
 	return b.advanceDates(s)
 }
 
-// isUnfinishedElection reports whether m postponed the election t, or its item.
-func (m *Meeting) isUnfinishedElection(t *Election) bool {
-	return m.IsPostponed(t) || (m.LastRound(t) == nil && m.isUnfinishedItem(m.Item(m.ItemForElection(t.ID))))
+// isUnfinishedElection reports whether m postponed the election e, or its item.
+func (m *Meeting) isUnfinishedElection(e *Election) bool {
+	return m.IsPostponed(e) || (m.LastRound(e) == nil && m.isUnfinishedItem(m.Item(m.ItemForElection(e.ID))))
 }
 
 // unfinishedIn returns the IDs of the items and elections of x that the last meeting left unfinished.
@@ -123,8 +123,8 @@ func (b nextMeetingBuilder) unfinishedIn(x inheritedBusiness) (ids []ID) {
 	for _, it := range filter(b.last.Items, b.last.isUnfinishedItem) {
 		ids = append(ids, x.itemIDs[it.ID])
 	}
-	for _, t := range filter(b.last.Elections, b.last.isUnfinishedElection) {
-		ids = append(ids, x.electionIDs[t.ID], x.itemIDs[b.last.ItemForElection(t.ID)])
+	for _, e := range filter(b.last.Elections, b.last.isUnfinishedElection) {
+		ids = append(ids, x.electionIDs[e.ID], x.itemIDs[b.last.ItemForElection(e.ID)])
 	}
 	return filter(ids, func(id ID) bool { return id != "" })
 }
@@ -203,7 +203,7 @@ func (n NewItem) Resumes(carried NewItem) bool {
 func (b nextMeetingBuilder) eventsToResumeElections(x inheritedBusiness, base *Meeting, inBase map[ID]ID) []Body {
 	var bodies []Body
 	for _, n := range x.elections {
-		own := findFunc(base.Elections, func(t *Election) bool { return name.Equal(t.Name, n.Name) })
+		own := findFunc(base.Elections, func(e *Election) bool { return name.Equal(e.Name, n.Name) })
 		if own != nil {
 			changed := ElectionChanged{own.NewElection}
 			changed.Rule = n.Rule.WithSeats(own.Rule.Quota)
@@ -395,12 +395,12 @@ func (b CarriedRevised) apply(m *Meeting, e Event) {
 
 // revise makes the changes of b to the actions and the agenda of m.
 func (b CarriedRevised) revise(m *Meeting) {
-	m.Actions = slices.DeleteFunc(m.Actions, func(d *Action) bool {
-		return d.Origin != "" && (slices.Contains(b.Removed, d.ID) || slices.Contains(b.Withheld, d.ID))
+	m.Actions = slices.DeleteFunc(m.Actions, func(a *Action) bool {
+		return a.Origin != "" && (slices.Contains(b.Removed, a.ID) || slices.Contains(b.Withheld, a.ID))
 	})
 	for _, f := range b.Changed {
-		if d := m.findAction(f.ID); d != nil && d.Origin != "" {
-			*d = *f.action()
+		if a := m.findAction(f.ID); a != nil && a.Origin != "" {
+			*a = *f.action()
 		}
 	}
 	for _, f := range b.Added {
@@ -475,15 +475,15 @@ func (m *Meeting) BeforeTicks() *Meeting {
 	return &view
 }
 
-// isDoneByNow reports whether the action d is done, taking any [ActionTicked] into account.
-func (m *Meeting) isDoneByNow(d *Action) bool {
+// isDoneByNow reports whether the action is done, taking any [ActionTicked] into account.
+func (m *Meeting) isDoneByNow(action *Action) bool {
 	for _, s := range slices.Backward(m.history.trail) {
-		if tick, ok := s.Body.(ActionTicked); ok && tick.Action == d.ID {
+		if tick, ok := s.Body.(ActionTicked); ok && tick.Action == action.ID {
 			return tick.Done
 		}
-		if s.Body == (ActionDone{d.ID, d.Done}) {
+		if s.Body == (ActionDone{action.ID, action.Done}) {
 			break
 		}
 	}
-	return d.Done
+	return action.Done
 }

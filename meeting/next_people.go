@@ -217,16 +217,16 @@ func (m *Meeting) electedOffices() []electedOffice {
 		return nil
 	}
 	var out []electedOffice
-	for _, t := range m.Elections {
-		own := t.Rule.Quota == 1 || name.Equal(t.Name, m.Info.Deputy)
-		if t.Office == Award || !own {
+	for _, e := range m.Elections {
+		own := e.Rule.Quota == 1 || name.Equal(e.Name, m.Info.Deputy)
+		if e.Office == Award || !own {
 			continue
 		}
 
-		o := electedOffice{name: name.Capitalise(strings.TrimPrefix(t.Name, "Bầu ")), holders: m.Winners(t)}
+		o := electedOffice{name: name.Capitalise(strings.TrimPrefix(e.Name, "Bầu ")), holders: m.Winners(e)}
 		o.name = cmp.Or(byElectionDocumentName(o.name), o.name)
 		if o.isVacant() {
-			o.rejected = m.candidatesForVacantSeat(t)
+			o.rejected = m.candidatesForVacantSeat(e)
 		}
 		if !o.isVacant() || o.rejected != nil {
 			out = append(out, o)
@@ -235,10 +235,10 @@ func (m *Meeting) electedOffices() []electedOffice {
 	return out
 }
 
-// candidatesForVacantSeat returns the names of those who stood in any round of t, if the meeting chose to
+// candidatesForVacantSeat returns the names of those who stood in any round of e, if the meeting chose to
 // leave its seat vacant. It returns nil for a postponed or undecided election, which unseats nobody.
-func (m *Meeting) candidatesForVacantSeat(t *Election) (names []string) {
-	rounds := m.DeclaredOn(t)
+func (m *Meeting) candidatesForVacantSeat(e *Election) (names []string) {
+	rounds := m.DeclaredOn(e)
 	leftSeatVacant := func(r *Round) bool { return r.Settlement != nil && r.Settlement.Way == LeaveOpen }
 	if !slices.ContainsFunc(rounds, leftSeatVacant) {
 		return nil

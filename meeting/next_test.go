@@ -167,8 +167,8 @@ func TestNextMeeting_CarriesEverythingOver(t *testing.T) {
 		t.Errorf("%v", m.Criteria)
 	}
 	var left []string
-	for _, d := range m.FollowUps() {
-		left = append(left, fmt.Sprintf("%s, %s, pledge %t, done %t", d.Text, d.Origin, d.Pledge, d.Done))
+	for _, a := range m.FollowUps() {
+		left = append(left, fmt.Sprintf("%s, %s, pledge %t, done %t", a.Text, a.Origin, a.Pledge, a.Done))
 	}
 	title := last.m.Info.Title
 	want := []string{

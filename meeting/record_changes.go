@@ -713,8 +713,8 @@ func (m *Meeting) declarationOf(r *Round) (_ declaration, found bool) {
 // officialName returns the name that documents give to the election or award of r. It returns ""
 // for a motion.
 func (m *Meeting) officialName(r *Round) string {
-	if t := m.Election(r.Election); t != nil {
-		return t.OnPaper()
+	if e := m.Election(r.Election); e != nil {
+		return e.OnPaper()
 	}
 	return ""
 }

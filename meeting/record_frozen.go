@@ -81,8 +81,8 @@ var (
 // item changes it.
 func (m *Meeting) impliedPlan() (plan []PlanRow) {
 	all := []PlanRow{{Type: Scores}, {Type: Tellers}, {Type: NewHeads}, {Type: Pledging}}
-	for _, t := range m.Elections {
-		all = append(all, nominationsFor(t.ID), voteOn(t.ID))
+	for _, e := range m.Elections {
+		all = append(all, nominationsFor(e.ID), voteOn(e.ID))
 	}
 	for _, b := range all {
 		for _, it := range m.impliedItemsFor(b) {
@@ -98,18 +98,18 @@ func (m *Meeting) impliedPlan() (plan []PlanRow) {
 // item for nominations covers every election, unless it names only others and the election
 // has an item of its own.
 func (m *Meeting) impliedItemsFor(b PlanRow) []*Item {
-	ofType, t := filter(m.Items, func(it *Item) bool { return it.Type == b.Type }), m.Election(b.Election)
-	if t == nil {
+	ofType, e := filter(m.Items, func(it *Item) bool { return it.Type == b.Type }), m.Election(b.Election)
+	if e == nil {
 		return ofType
 	}
 	named := filter(m.Items, func(it *Item) bool {
-		return (it.Type == Balloting || it.Type == NewHeads) && m.itemMentions(it, t)
+		return (it.Type == Balloting || it.Type == NewHeads) && m.itemMentions(it, e)
 	})
 	switch own := findFunc(named, func(it *Item) bool { return !it.Skipped }); {
 	case b.Type == Nomination:
 		return filter(ofType, func(it *Item) bool {
-			isNamed := func(t *Election) bool { return m.itemMentions(it, t) }
-			return own == nil || isNamed(t) || !slices.ContainsFunc(m.Elections, isNamed)
+			isNamed := func(e *Election) bool { return m.itemMentions(it, e) }
+			return own == nil || isNamed(e) || !slices.ContainsFunc(m.Elections, isNamed)
 		})
 	case own != nil:
 		return []*Item{own}
@@ -119,11 +119,11 @@ func (m *Meeting) impliedItemsFor(b PlanRow) []*Item {
 	return ofType
 }
 
-// itemMentions reports whether the name of an agenda item mentions the election t.
+// itemMentions reports whether the name of an agenda item mentions the election e.
 // It is false if the item also matches the longer name of another election. For
 // example, "Election of the Vice-Chair" does not mention the election "Chair".
-func (m *Meeting) itemMentions(it *Item, t *Election) bool {
-	words, titleName := " "+name.Search(it.Name)+" ", " "+name.Search(t.Name)+" "
+func (m *Meeting) itemMentions(it *Item, e *Election) bool {
+	words, titleName := " "+name.Search(it.Name)+" ", " "+name.Search(e.Name)+" "
 	return strings.Contains(words, titleName) && !slices.ContainsFunc(m.Elections, func(o *Election) bool {
 		longer := " " + name.Search(o.Name) + " "
 		extendsName := len(longer) > len(titleName) && strings.Contains(longer, titleName)

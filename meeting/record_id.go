@@ -15,12 +15,12 @@ func (g Guest) id() ID         { return g.ID }
 func (o Officer) id() ID       { return o.ID }
 func (it *Item) id() ID        { return it.ID }
 func (s *Speech) id() ID       { return s.ID }
-func (t *Election) id() ID     { return t.ID }
+func (e *Election) id() ID     { return e.ID }
 func (n *Nominee) id() ID      { return n.ID }
 func (c Candidate) id() ID     { return c.ID }
 func (r *Round) id() ID        { return r.ID }
 func (d *Decision) id() ID     { return d.ID }
-func (d *Action) id() ID       { return d.ID }
+func (a *Action) id() ID       { return a.ID }
 func (c Criterion) id() ID     { return c.ID }
 func (r *Registration) id() ID { return r.ID }
 func (s *Submission) id() ID   { return s.ID }
@@ -187,8 +187,8 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)
 		more = more && yieldIDs(yield, m.Postponements())
-		for _, t := range m.Elections {
-			more = more && yieldIDs(yield, t.Nominees)
+		for _, e := range m.Elections {
+			more = more && yieldIDs(yield, e.Nominees)
 		}
 		for _, it := range m.Items {
 			if len(it.Submissions) > 0 {

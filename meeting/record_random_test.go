@@ -50,8 +50,8 @@ func (d generator) decision() ID { return d.pickID(idsOf(d.r.m.Decisions)) }
 func (d generator) action() ID   { return d.pickID(idsOf(d.r.m.Actions)) }
 
 func (d generator) nominee(election ID) ID {
-	if t := d.r.m.Election(election); t != nil {
-		return d.pickID(idsOf(t.Nominees))
+	if e := d.r.m.Election(election); e != nil {
+		return d.pickID(idsOf(e.Nominees))
 	}
 	return "nobody"
 }
@@ -416,8 +416,8 @@ var randomBodies = map[string]func(d generator) Body{
 	},
 	"result-stated/1": generator.statedResult,
 	"seconding-noted/1": func(d generator) Body {
-		if t := d.r.m.Election(d.election()); t != nil && len(t.Nominees) > 0 {
-			return SecondingNoted{Election: t.ID, Nominee: t.Nominees[0].ID, Seconded: d.upTo(2) > 0}
+		if e := d.r.m.Election(d.election()); e != nil && len(e.Nominees) > 0 {
+			return SecondingNoted{Election: e.ID, Nominee: e.Nominees[0].ID, Seconded: d.upTo(2) > 0}
 		}
 		return SecondingNoted{Round: d.likelyOpenRound(), Seconded: true}
 	},
@@ -671,16 +671,16 @@ var randomPreparationBodies = map[string]func(d generator) Body{
 	"registration-removed/1": func(d generator) Body { return RegistrationRemoved{d.registration()} },
 	"nominated-all/1": func(d generator) Body {
 		b := NominatedAll{Election: d.election()}
-		t := d.r.m.Election(b.Election)
-		if t == nil {
+		e := d.r.m.Election(b.Election)
+		if e == nil {
 			return b
 		}
-		top, _ := d.r.m.TopByScore(t, d.upTo(3))
+		top, _ := d.r.m.TopByScore(e, d.upTo(3))
 		for _, u := range top {
 			b.Nominees = append(b.Nominees, NewNominee{ID: d.r.newID(), Unit: u.ID})
 		}
 		if d.coinFlip() {
-			for _, q := range d.r.m.RegisteredFor(t) {
+			for _, q := range d.r.m.RegisteredFor(e) {
 				b.Nominees = append(b.Nominees, d.r.m.NomineeFromRegistration(q, d.r.newID()))
 			}
 		}
@@ -898,8 +898,8 @@ func (d generator) checkRoundInvariants(r *Round) {
 			d.t.Fatalf("invalid settlement %+v", s)
 		}
 	}
-	if t := d.r.m.Election(r.Election); t != nil && t.Rule.Quota > 0 && len(d.r.m.Winners(t)) > t.Rule.Quota {
-		d.t.Fatalf("%d seats, but %v won", t.Rule.Quota, d.r.m.Winners(t))
+	if e := d.r.m.Election(r.Election); e != nil && e.Rule.Quota > 0 && len(d.r.m.Winners(e)) > e.Rule.Quota {
+		d.t.Fatalf("%d seats, but %v won", e.Rule.Quota, d.r.m.Winners(e))
 	}
 }
 

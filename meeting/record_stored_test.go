@@ -653,12 +653,12 @@ func summarizeState(m *Meeting) string {
 		printf("speech %s %s: state %d, %v of %v, item %s, %q", s.ID, s.Speaker, s.State(), s.Elapsed(m.ClosedAt),
 			s.Limit(), s.Item, s.Note)
 	}
-	for _, t := range m.Elections {
-		printf("title %s %s, closed %t%s", t.ID, t.OnPaper(), t.Closed, ceilingSummary(m, t))
-		if p := t.Postponement; p != nil {
+	for _, e := range m.Elections {
+		printf("title %s %s, closed %t%s", e.ID, e.OnPaper(), e.Closed, ceilingSummary(m, e))
+		if p := e.Postponement; p != nil {
 			printf("  postponed by %s under %q: %s", p.ID, m.PostponedUnder(p), p.Reason)
 		}
-		for _, n := range t.Nominees {
+		for _, n := range e.Nominees {
 			printf("  %s %s, by %s: %s %s", n.ID, m.NomineeName(n), n.By, n.Standing, n.Reason)
 			if n.Group.Name != "" {
 				printf("    in the group %+v", n.Group)
@@ -692,13 +692,14 @@ func summarizeState(m *Meeting) string {
 	if h := m.NextHeads(); h != nil {
 		printf("heads of %d: %s, %v; %s %s", h.Year, h.Head, h.Deputies, h.Number, h.Signer)
 	}
-	for _, d := range m.Actions {
-		printf("directive %s by %s: %s, %s, due %s, done %t", d.ID, d.By, d.Text, d.Owner, d.Due, d.Done)
-		if d.Decision != "" {
-			printf("it carries out %s, with %s", d.Decision, d.With)
+	for _, action := range m.Actions {
+		printf("directive %s by %s: %s, %s, due %s, done %t",
+			action.ID, action.By, action.Text, action.Owner, action.Due, action.Done)
+		if action.Decision != "" {
+			printf("it carries out %s, with %s", action.Decision, action.With)
 		}
-		if d.Origin != "" && d.With != "" {
-			printf("it was carried over, with %s", d.With)
+		if action.Origin != "" && action.With != "" {
+			printf("it was carried over, with %s", action.With)
 		}
 	}
 	printPreparation(printf, m)
@@ -887,9 +888,9 @@ func printPreparation(printf func(string, ...any), m *Meeting) {
 	for _, q := range m.Register {
 		printf("registered %s for %s: %s, struck %t, %s", q.ID, q.Election, m.RegisteredName(q), q.Struck, q.Reason)
 	}
-	for _, d := range m.FollowUps() {
-		if d.Item == "" {
-			printf("to follow up %s, of %q, pledge %t, done %t", d.ID, d.Origin, d.Pledge, d.Done)
+	for _, a := range m.FollowUps() {
+		if a.Item == "" {
+			printf("to follow up %s, of %q, pledge %t, done %t", a.ID, a.Origin, a.Pledge, a.Done)
 		}
 	}
 	for _, u := range m.Units {
@@ -1042,12 +1043,12 @@ func printVoteDetails(printf func(string, ...any), r *Round) {
 	}
 }
 
-func ceilingSummary(m *Meeting, t *Election) string {
-	winners, of, above := m.AboveCeiling(t, 0)
+func ceilingSummary(m *Meeting, e *Election) string {
+	winners, of, above := m.AboveCeiling(e, 0)
 	if of == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", %d of %d at most %d/%d: passed %t", winners, of, t.Ceiling.Share.Num, t.Ceiling.Share.Den,
+	return fmt.Sprintf(", %d of %d at most %d/%d: passed %t", winners, of, e.Ceiling.Share.Num, e.Ceiling.Share.Den,
 		above)
 }
 

@@ -186,8 +186,8 @@ func yearLine(y *UnitYear) string {
 	for _, h := range y.Headships {
 		out = append(out, fmt.Sprintf("%s %d", h.Post, h.Year))
 	}
-	for _, d := range y.Actions {
-		out = append(out, string(d.ID))
+	for _, a := range y.Actions {
+		out = append(out, string(a.ID))
 	}
 	if y.Unit.Signed {
 		out = append(out, "signed")

@@ -99,9 +99,9 @@ func (m *Meeting) initialSetup() Setup {
 	return created.Setup
 }
 
-// IsSample reports whether the election or award t is still as a standard meeting type proposed it.
-func (m *Meeting) IsSample(t *Election) bool {
-	isSame := func(created NewElection) bool { return reflect.DeepEqual(created, t.NewElection) }
+// IsSample reports whether the election or award e is still as a standard meeting type proposed it.
+func (m *Meeting) IsSample(e *Election) bool {
+	isSame := func(created NewElection) bool { return reflect.DeepEqual(created, e.NewElection) }
 	setup := m.initialSetup()
 	isProposed := m.Footing(DefaultElections, "") == OnlyProposed && slices.ContainsFunc(setup.Elections, isSame)
 	return isProposed && m.history.beganWithStandardElections
@@ -266,8 +266,8 @@ func (b DefaultsMarked) apply(m *Meeting, _ Event) {
 	if r := m.Round(b.Of); r != nil && b.marks(DefaultAbstentions) {
 		r.AbstentionsUnstated = !slices.Contains(b.Confirmed, DefaultAbstentions)
 	}
-	if t := m.Election(b.Of); t != nil && b.marks(DefaultSeats) {
-		t.hasSeatsInDoubt = slices.Contains(b.Proposed, DefaultSeats)
+	if e := m.Election(b.Of); e != nil && b.marks(DefaultSeats) {
+		e.hasSeatsInDoubt = slices.Contains(b.Proposed, DefaultSeats)
 	}
 }
 

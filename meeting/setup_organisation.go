@@ -306,16 +306,16 @@ func (m *Meeting) LacksCredentialsPanel(it *Item) bool {
 // only to a congress, and returns nil, nil if there is no such teller.
 func (m *Meeting) TellerWhoIsCandidate() (*Officer, *Election) {
 	for _, o := range m.With(HeadTeller, Teller) {
-		for _, t := range m.Elections {
-			if !m.Info.conventions().tellersMayNotStand || m.LastRound(t) != nil {
+		for _, e := range m.Elections {
+			if !m.Info.conventions().tellersMayNotStand || m.LastRound(e) != nil {
 				continue
 			}
-			stands := slices.ContainsFunc(m.Candidates(t), func(c Candidate) bool {
+			stands := slices.ContainsFunc(m.Candidates(e), func(c Candidate) bool {
 				called, _, _ := strings.Cut(c.Name, ",") // an office may follow the name
 				return name.Equal(called, o.Person.Name) || name.Equal(called, o.Person.Called())
 			})
 			if stands {
-				return &o, t
+				return &o, e
 			}
 		}
 	}

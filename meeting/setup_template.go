@@ -307,13 +307,13 @@ func (t Template) defaultStart(day time.Time) time.Time {
 // newElection returns the election or award that b describes, with the given ID
 // and name.
 func (b Ballot) newElection(id ID, titleName string, l Language) NewElection {
-	t := NewElection{ID: id, Name: titleName, Office: b.Office}
-	t.Rule.Quota, t.Rule.Marks = b.Seats, b.Seats
+	e := NewElection{ID: id, Name: titleName, Office: b.Office}
+	e.Rule.Quota, e.Rule.Marks = b.Seats, b.Seats
 	if b.Rule.Name == "" {
 		b.Rule = ElectionRule(l)
 	}
-	t.Shared = b.Shared
-	return b.Rule.On(t).WithRecipients()
+	e.Shared = b.Shared
+	return b.Rule.On(e).WithRecipients()
 }
 
 // standardFiles holds the built-in meeting types and voting rules. They use the

@@ -287,7 +287,7 @@ func TestGradedVote_IsNotAnElection(t *testing.T) {
 	r.wantRefusal(ElectionAdded{byHands}, ErrNeedsBallot)
 }
 
-func TestTitle_CannotDrawCandidatesFromGradedVote(t *testing.T) {
+func TestElection_CannotDrawCandidatesFromGradedVote(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
 	r.wantRefusal(ElectionChanged{gradingOf("flag", 0)}, ErrGradedSource) // "state" draws on its winners
 	r.do(ElectionAdded{gradingOf("k", 0)})

@@ -20,48 +20,48 @@ import (
 // that issues, enters or corrects papers covers them all, so the record never
 // holds part of a paper.
 
-// MayShare reports whether the election t can be on the same ballot paper as
+// MayShare reports whether the election e can be on the same ballot paper as
 // other elections. It must not have been voted on, and its candidates must not
 // be the winners of another vote. Its ballot papers must have boxes to mark,
 // and be entered one by one rather than as totals.
-func (m *Meeting) MayShare(t *Election) bool {
-	return t.Rule.Method == SecretPapers && ballot.UsesOrdinaryBallotPaper(t.Rule.Rule) &&
-		t.From == "" && m.LastRound(t) == nil
+func (m *Meeting) MayShare(e *Election) bool {
+	return e.Rule.Method == SecretPapers && ballot.UsesOrdinaryBallotPaper(e.Rule.Rule) &&
+		e.From == "" && m.LastRound(e) == nil
 }
 
-// UsesCombinedPaper reports whether the election t will share a ballot paper
+// UsesCombinedPaper reports whether the election e will share a ballot paper
 // with other elections. The user must have chosen that, and [Meeting.MayShare]
 // must allow it.
-func (m *Meeting) UsesCombinedPaper(t *Election) bool { return t.Shared && m.MayShare(t) }
+func (m *Meeting) UsesCombinedPaper(e *Election) bool { return e.Shared && m.MayShare(e) }
 
 // sharesPaperWith reports whether the election o uses a combined ballot paper under the
-// same agenda item as t.
-func (m *Meeting) sharesPaperWith(o, t *Election) bool {
-	return m.UsesCombinedPaper(o) && slices.Equal(m.reportingItemsFor(voteOn(o.ID)), m.reportingItemsFor(voteOn(t.ID)))
+// same agenda item as e.
+func (m *Meeting) sharesPaperWith(o, e *Election) bool {
+	return m.UsesCombinedPaper(o) && slices.Equal(m.reportingItemsFor(voteOn(o.ID)), m.reportingItemsFor(voteOn(e.ID)))
 }
 
 // SheetOf returns the elections that will be on the same combined ballot paper
-// as t, including t, in order. It returns nil if t has its own paper.
-func (m *Meeting) SheetOf(t *Election) []*Election {
+// as e, including e, in order. It returns nil if e has its own paper.
+func (m *Meeting) SheetOf(e *Election) []*Election {
 	elections := filter(m.Elections, func(o *Election) bool {
-		return m.sharesPaperWith(o, t) && len(m.Candidates(o)) > 0
+		return m.sharesPaperWith(o, e) && len(m.Candidates(o)) > 0
 	})
-	if len(elections) < 2 || !slices.Contains(elections, t) {
+	if len(elections) < 2 || !slices.Contains(elections, e) {
 		return nil
 	}
 	return elections
 }
 
-// waitsForCombinedPaper reports whether the vote on t cannot open by itself
+// waitsForCombinedPaper reports whether the vote on e cannot open by itself
 // yet, because it shares a ballot paper with other elections. Either it will
 // open together with an earlier election on that paper, or one of those
 // elections is still taking nominations.
-func (m *Meeting) waitsForCombinedPaper(t *Election) bool {
-	if sheet := m.SheetOf(t); len(sheet) > 0 && sheet[0] != t {
+func (m *Meeting) waitsForCombinedPaper(e *Election) bool {
+	if sheet := m.SheetOf(e); len(sheet) > 0 && sheet[0] != e {
 		return true
 	}
-	return m.UsesCombinedPaper(t) && slices.ContainsFunc(m.Elections, func(o *Election) bool {
-		return m.sharesPaperWith(o, t) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
+	return m.UsesCombinedPaper(e) && slices.ContainsFunc(m.Elections, func(o *Election) bool {
+		return m.sharesPaperWith(o, e) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
 	})
 }
 
@@ -93,8 +93,8 @@ func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
 		if err := part.checkElection(m, at); err != nil {
 			return err
 		}
-		if t := m.Election(part.Election); !m.MayShare(t) {
-			return refuse(ErrOwnPaper, t.Name)
+		if e := m.Election(part.Election); !m.MayShare(e) {
+			return refuse(ErrOwnPaper, e.Name)
 		}
 	}
 	return nil

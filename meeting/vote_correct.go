@@ -115,8 +115,8 @@ func (m *Meeting) reliesOn(x, r *Round) bool {
 	case x.IsMotion() || r.IsMotion():
 		return false
 	}
-	t := m.Election(x.Election)
-	return t.From == r.Election || slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
+	e := m.Election(x.Election)
+	return e.From == r.Election || slices.ContainsFunc(e.Nominees, func(n *Nominee) bool {
 		return n.TookOtherPost && m.wasDeclaredWinner(r, n)
 	})
 }
@@ -300,16 +300,16 @@ func (m *Meeting) followNewOutcome(r *Round, e Event) {
 	if task := m.Task(r.ID); task != nil && !r.Carried() {
 		m.Actions = removeByID(m.Actions, task.ID)
 	}
-	t := m.Election(r.Election)
-	if t == nil {
+	election := m.Election(r.Election)
+	if election == nil {
 		return
 	}
 	m.restoreDroppedNominees()
 	switch {
 	case !r.Renominates():
-		t.closeAfterLastRound()
-	case r.votedToReopen() || len(m.remainingCandidates(t)) == 0:
-		m.reopenNominations(t, e)
+		election.closeAfterLastRound()
+	case r.votedToReopen() || len(m.remainingCandidates(election)) == 0:
+		m.reopenNominations(election, e)
 	}
 }
 
@@ -464,24 +464,24 @@ func (b SeatsChanged) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b SeatsChanged) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
-	t := m.Election(r.Election)
-	t.Rule.Rule = t.Rule.WithQuota(t.Rule.Quota + b.Seats - r.Rule.Quota)
+	e := m.Election(r.Election)
+	e.Rule.Rule = e.Rule.WithQuota(e.Rule.Quota + b.Seats - r.Rule.Quota)
 	r.EarlierSeats, r.Rule.Quota = append(r.EarlierSeats, r.Rule.Quota), b.Seats
 }
 
-// Contenders returns the candidates of the election t who are eligible for a further round. It
+// Contenders returns the candidates of the election e who are eligible for a further round. It
 // returns nil unless the last round has left seats open and nominations are closed.
-func (m *Meeting) Contenders(t *Election) []Candidate {
-	if !m.awaitsFurtherRound(t) {
+func (m *Meeting) Contenders(e *Election) []Candidate {
+	if !m.awaitsFurtherRound(e) {
 		return nil
 	}
-	return m.remainingCandidates(t)
+	return m.remainingCandidates(e)
 }
 
-// awaitsFurtherRound reports whether the last round of t has left seats open and nominations are closed.
-func (m *Meeting) awaitsFurtherRound(t *Election) bool {
-	r := m.LastRound(t)
-	return r != nil && t.Closed && r.leavesSeatsToFill()
+// awaitsFurtherRound reports whether the last round of e has left seats open and nominations are closed.
+func (m *Meeting) awaitsFurtherRound(e *Election) bool {
+	r := m.LastRound(e)
+	return r != nil && e.Closed && r.leavesSeatsToFill()
 }
 
 // checkContenders returns an error unless the candidates are different, and are still on the list
@@ -491,15 +491,15 @@ func (m *Meeting) checkContenders(round ID, candidates ...ID) error {
 	if err != nil {
 		return err
 	}
-	t := m.Election(r.Election)
-	if t == nil {
+	e := m.Election(r.Election)
+	if e == nil {
 		return refuse(ErrWrongMethod)
 	}
-	known := countFunc(m.undecidedCandidates(t), func(c Candidate) bool { return slices.Contains(candidates, c.ID) })
+	known := countFunc(m.undecidedCandidates(e), func(c Candidate) bool { return slices.Contains(candidates, c.ID) })
 	return firstError(
-		refuseIf(m.LastRound(t) != r || !m.awaitsFurtherRound(t), ErrListFrozen, t.Name),
+		refuseIf(m.LastRound(e) != r || !m.awaitsFurtherRound(e), ErrListFrozen, e.Name),
 		refuseIf(len(candidates) == 0, ErrEmpty),
-		refuseIf(known < len(candidates), ErrListFrozen, t.Name),
+		refuseIf(known < len(candidates), ErrListFrozen, e.Name),
 	)
 }
 
@@ -515,23 +515,23 @@ func (b CandidateWithdrew) apply(m *Meeting, _ Event) {
 	r.Withdrawals = append(r.Withdrawals, b)
 }
 
-// FoundIneligible reports whether a candidate or a winner of t was found ineligible after a round
+// FoundIneligible reports whether a candidate or a winner of e was found ineligible after a round
 // of voting.
-func (m *Meeting) FoundIneligible(t *Election, nominee ID) bool {
+func (m *Meeting) FoundIneligible(e *Election, nominee ID) bool {
 	leftList := func(w CandidateWithdrew) bool { return w.Ineligible && w.Candidate == nominee }
 	lostSeat := func(d Decline) bool { return d.Ineligible && d.By.ID == nominee }
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isFound := slices.ContainsFunc(r.Withdrawals, leftList) || slices.ContainsFunc(r.Declined, lostSeat)
-		return r.Election == t.ID && isFound
+		return r.Election == e.ID && isFound
 	})
 }
 
-// WithdrewBetweenRounds reports whether a nominee of t withdrew after a round of voting, or was
+// WithdrewBetweenRounds reports whether a nominee of e withdrew after a round of voting, or was
 // then found ineligible.
-func (m *Meeting) WithdrewBetweenRounds(t *Election, nominee ID) bool {
+func (m *Meeting) WithdrewBetweenRounds(e *Election, nominee ID) bool {
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isNominee := func(w CandidateWithdrew) bool { return w.Candidate == nominee }
-		return r.Election == t.ID && slices.ContainsFunc(r.Withdrawals, isNominee)
+		return r.Election == e.ID && slices.ContainsFunc(r.Withdrawals, isNominee)
 	})
 }
 
@@ -547,13 +547,13 @@ func (b NextRoundChosen) apply(m *Meeting, _ Event) { m.Round(b.Round).ChosenFor
 // candidatesAfter returns who stands in the round after last: those whom the meeting chose,
 // or else the usual candidates. It leaves out anyone who has withdrawn or no longer qualifies.
 func (m *Meeting) candidatesAfter(last *Round, usual []Candidate) []Candidate {
-	t := m.Election(last.Election)
+	e := m.Election(last.Election)
 	if last.ChosenForNext != nil {
-		usual = filter(m.remainingCandidates(t), func(c Candidate) bool {
+		usual = filter(m.remainingCandidates(e), func(c Candidate) bool {
 			return slices.Contains(last.ChosenForNext, c.ID)
 		})
 	}
-	return filter(usual, func(c Candidate) bool { return !m.WithdrewBetweenRounds(t, c.ID) && m.qualifiesFor(t, c) })
+	return filter(usual, func(c Candidate) bool { return !m.WithdrewBetweenRounds(e, c.ID) && m.qualifiesFor(e, c) })
 }
 
 // These errors reject a change to a vote that is under way.

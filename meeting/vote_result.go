@@ -41,9 +41,9 @@ func (r *Round) Winners() []string {
 	return names
 }
 
-// Wins returns the seats of t that have been filled so far, round by round.
-func (m *Meeting) Wins(t *Election) (wins []Win) {
-	for _, r := range m.DeclaredOn(t) {
+// Wins returns the seats of e that have been filled so far, round by round.
+func (m *Meeting) Wins(e *Election) (wins []Win) {
+	for _, r := range m.DeclaredOn(e) {
 		for _, d := range r.Declined {
 			wins = slices.DeleteFunc(wins, func(w Win) bool { return w.ID == d.By.ID })
 		}
@@ -75,10 +75,10 @@ func indexFirst[T any](list []T, keyOf func(T) string) func(key string) T {
 	}
 }
 
-// Winners returns the candidates elected so far in all rounds of t. Within a
+// Winners returns the candidates elected so far in all rounds of e. Within a
 // round they are ordered from most votes to fewest.
-func (m *Meeting) Winners(t *Election) (winners []Candidate) {
-	for _, w := range m.Wins(t) {
+func (m *Meeting) Winners(e *Election) (winners []Candidate) {
+	for _, w := range m.Wins(e) {
 		winners = append(winners, w.Candidate)
 	}
 	return winners
@@ -108,9 +108,9 @@ func (r *Round) Unsettled() bool {
 	return r.Verdict.Open > 0 && r.Settlement == nil
 }
 
-// vacantSeats returns the number of seats in the election t that remain
+// vacantSeats returns the number of seats in the election e that remain
 // unfilled after all its rounds and tie-breaks.
-func (m *Meeting) vacantSeats(t *Election) int { return max(0, t.Rule.Quota-len(m.Wins(t))) }
+func (m *Meeting) vacantSeats(e *Election) int { return max(0, e.Rule.Quota-len(m.Wins(e))) }
 
 // leavesSeatsToFill reports whether r is a declared round after which the meeting has yet to
 // fill a seat, or to decide that it stays open.
@@ -234,8 +234,8 @@ func (b ResultStated) Kind() string {
 func (b ResultStated) VoteID() ID { return cmp.Or(b.Round, b.ID) }
 
 func (b ResultStated) withDerivedFields(m *Meeting) Body {
-	if t := m.Election(b.Election); t != nil && b.Candidates == nil {
-		if next, err := m.planNextRound(t); err == nil {
+	if e := m.Election(b.Election); e != nil && b.Candidates == nil {
+		if next, err := m.planNextRound(e); err == nil {
 			b.Seats, b.Candidates = next.Seats, next.Candidates
 		}
 	}
@@ -285,19 +285,19 @@ func (b ResultStated) checkCanEndWithoutCount(m *Meeting, at time.Time) error {
 }
 
 func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	next, err := m.planNextRound(t)
+	next, err := m.planNextRound(e)
 	return firstError(
-		refuseIf(t.GivesEveryCandidateAGrade(), ErrRatesOnly),
+		refuseIf(e.GivesEveryCandidateAGrade(), ErrRatesOnly),
 		err,
-		t.checkSeatsNotInDoubt(),
+		e.checkSeatsNotInDoubt(),
 		refuseIf(b.Seats != next.Seats || !slices.Equal(b.Candidates, next.Candidates), ErrBallot),
 		refuseIf(b.Seats > 0 && len(b.Winners) > b.Seats, ErrTooManyWinners, len(b.Winners), b.Seats),
 		checkUniqueNames(next.Candidates),
-		checkNotBefore(at, m.lastVoteTime(t)),
+		checkNotBefore(at, m.lastVoteTime(e)),
 	)
 }
 
@@ -399,8 +399,8 @@ func (b SecondingNoted) pointerToSecondedFlag(m *Meeting) *bool {
 	if r := m.Round(b.Round); r != nil && r.IsMotion() && b.Election+b.Nominee == "" {
 		return &r.Seconded
 	}
-	if t := m.Election(b.Election); t != nil && t.From == "" && b.Round == "" {
-		if n := findByID(t.Nominees, b.Nominee); n != nil {
+	if e := m.Election(b.Election); e != nil && e.From == "" && b.Round == "" {
+		if n := findByID(e.Nominees, b.Nominee); n != nil {
 			return &n.Seconded
 		}
 	}
@@ -418,11 +418,11 @@ func (b SecondingNoted) check(m *Meeting, _ time.Time) error {
 func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.pointerToSecondedFlag(m) = b.Seconded }
 
 // NextRoundCandidatesAndSeats returns the candidates and seats for the next round
-// of the election t. It is used when the secretary enters only the winners,
+// of the election e. It is used when the secretary enters only the winners,
 // without vote counts. It treats nominations as closed. The result has no
 // candidates if no further round can be held.
-func (m *Meeting) NextRoundCandidatesAndSeats(t *Election) Next {
-	closed := *t
+func (m *Meeting) NextRoundCandidatesAndSeats(e *Election) Next {
+	closed := *e
 	closed.Closed = true
 	next, _ := m.planNextRound(&closed) // NextRound reports the error
 	return next
@@ -529,25 +529,25 @@ func (b UnopposedDeclared) withDerivedFields(m *Meeting) Body {
 }
 
 func (b UnopposedDeclared) check(m *Meeting, at time.Time) error {
-	t, err := requireByID(m.Elections, b.Election)
+	e, err := requireByID(m.Elections, b.Election)
 	if err != nil {
 		return err
 	}
-	next, err := m.NextRound(t)
+	next, err := m.NextRound(e)
 	given, _ := UnopposedDeclared{ID: b.ID, Election: b.Election}.withDerivedFields(m).(UnopposedDeclared)
 	if given.Rule != nil {
-		given.Rule.Base = t.baseAsHeld(*given.Rule, b.Rule)
+		given.Rule.Base = e.baseAsHeld(*given.Rule, b.Rule)
 	}
 
 	return firstError(
 		m.checkRunning(at),
 		err,
 		m.checkQuorum(),
-		t.checkSeatsNotInDoubt(),
-		t.checkUnopposed(next),
+		e.checkSeatsNotInDoubt(),
+		e.checkUnopposed(next),
 		refuseIf(!reflect.DeepEqual(b, given), ErrBallot),
 		checkUniqueNames(next.Candidates),
-		checkNotBefore(at, m.lastVoteTime(t)),
+		checkNotBefore(at, m.lastVoteTime(e)),
 	)
 }
 
@@ -569,12 +569,12 @@ func (b UnopposedDeclared) apply(m *Meeting, e Event) {
 	RoundDeclared{Round: r.ID, Verdict: r.consensusVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
 }
 
-// IsUnopposed reports whether the election t was decided without a vote, or is ready to be.
-func (m *Meeting) IsUnopposed(t *Election) bool {
-	if last := m.LastRound(t); last != nil && !last.Renominates() {
-		return t.Office != Award && last.State == Declared && last.Method == Consensus && last.Stated == nil
+// IsUnopposed reports whether the election e was decided without a vote, or is ready to be.
+func (m *Meeting) IsUnopposed(e *Election) bool {
+	if last := m.LastRound(e); last != nil && !last.Renominates() {
+		return e.Office != Award && last.State == Declared && last.Method == Consensus && last.Stated == nil
 	}
-	return t.Closed && m.SheetOf(t) == nil && m.CanDeclareUnopposed(t)
+	return e.Closed && m.SheetOf(e) == nil && m.CanDeclareUnopposed(e)
 }
 
 // A Placing says how one round of an election or award ended for a candidate.

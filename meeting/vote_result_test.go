@@ -254,12 +254,12 @@ func recordStatedResults(r *harness) {
 
 func (d generator) statedResult() Body {
 	b := ResultStated{Word: OutcomesWithoutVoteCounts()[d.upTo(6)]}
-	switch t := d.r.m.Election(d.election()); {
+	switch e := d.r.m.Election(d.election()); {
 	case d.upTo(3) == 0:
 		b.Round = d.likelyOpenRound()
-	case t != nil && t.Closed && len(d.r.m.NextRoundCandidatesAndSeats(t).Candidates) > 0:
+	case e != nil && e.Closed && len(d.r.m.NextRoundCandidatesAndSeats(e).Candidates) > 0:
 		b = ResultStated{
-			ID: d.r.newID(), Election: t.ID, Winners: []ID{d.r.m.NextRoundCandidatesAndSeats(t).Candidates[0].ID},
+			ID: d.r.newID(), Election: e.ID, Winners: []ID{d.r.m.NextRoundCandidatesAndSeats(e).Candidates[0].ID},
 		}
 	default:
 		b.ID, b.Question = d.r.newID(), d.text()

@@ -42,13 +42,13 @@ func (MajorityChosen) Kind() string { return "majority-chosen/1" }
 // payload also has the form that it takes in r.
 func (m *Meeting) ChooseMajority(r *Round, rule Rule) MajorityChosen {
 	b := MajorityChosen{Round: r.ID, Majority: majorityOf(rule.Rule), Source: rule.Source}
-	t := m.Election(r.Election)
-	if t == nil {
+	e := m.Election(r.Election)
+	if e == nil {
 		return b
 	}
 
-	changed := *t
-	changed.Rule.Rule, changed.Rule.Source = b.on(t.Rule.Rule), rule.Source
+	changed := *e
+	changed.Rule.Rule, changed.Rule.Source = b.on(e.Rule.Rule), rule.Source
 	held := changed.ruleForRound(r.Rule.Quota, r.MethodForRepeatVote())
 	if r.Sheet == "" && m.needsVotesAgainst(held, len(r.Candidates)) {
 		held = held.forOrAgainst()
@@ -101,8 +101,8 @@ func (b MajorityChosen) checkCanApplyOnLoad(m *Meeting) error {
 func (b MajorityChosen) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	b.applyTo(r)
-	if t := m.Election(r.Election); t != nil {
-		t.Rule.Rule, t.Rule.Source = b.Election.on(t.Rule.Rule), b.Source
+	if e := m.Election(r.Election); e != nil {
+		e.Rule.Rule, e.Rule.Source = b.Election.on(e.Rule.Rule), b.Source
 	}
 }
 

@@ -145,7 +145,7 @@ func TestNamedRules_VotesNeeded(t *testing.T) {
 	}
 }
 
-func TestTitleAdded_RejectsInvalidRule(t *testing.T) {
+func TestElectionAdded_RejectsInvalidRule(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	for _, c := range []struct {
 		what   string

@@ -182,8 +182,8 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 		s.Names = append(s.Names, findByID(r.Candidates, id).Name)
 	}
 	r.Settlement, r.WithdrawalsBeforeSettlement = s, len(r.Withdrawals)
-	if t := m.Election(r.Election); t != nil && !r.Renominates() {
-		t.closeAfterLastRound()
+	if election := m.Election(r.Election); election != nil && !r.Renominates() {
+		election.closeAfterLastRound()
 	}
 	if d := m.Decision(m.decisionIDFor(r)); d == nil || !d.Whole {
 		m.addDecision(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
@@ -191,16 +191,16 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 	m.refreshNomineesFromWinners()
 }
 
-// closeAfterLastRound closes the nominations for t, which needs no new election.
+// closeAfterLastRound closes the nominations for e, which needs no new election.
 // If they were reopened and nobody was added, it drops the reopening from the
 // list's history.
-func (t *Election) closeAfterLastRound() {
-	if n := len(t.ListChanges) - 1; !t.Closed && n >= 0 {
-		if _, isReopening := t.ListChanges[n].Body.(NominationsReopened); isReopening {
-			t.ListChanges = t.ListChanges[:n]
+func (e *Election) closeAfterLastRound() {
+	if n := len(e.ListChanges) - 1; !e.Closed && n >= 0 {
+		if _, isReopening := e.ListChanges[n].Body.(NominationsReopened); isReopening {
+			e.ListChanges = e.ListChanges[:n]
 		}
 	}
-	t.Closed = true
+	e.Closed = true
 }
 
 // LotDrawn records that a tie was broken by drawing lots by hand, so that the
@@ -346,71 +346,71 @@ type Choices struct {
 	Reopen bool
 }
 
-// NextChoices returns what the meeting can do next in t. It treats nominations as closed, and
+// NextChoices returns what the meeting can do next in e. It treats nominations as closed, and
 // ignores what the meeting as a whole may lack, such as a quorum or tellers.
-func (m *Meeting) NextChoices(t *Election) (c Choices) {
-	if next := m.NextRoundCandidatesAndSeats(t); len(next.Candidates) > 0 {
-		c.Methods = filter(Methods(), func(method Method) bool { return m.checkMethod(t, next, method) == nil })
-		c.Unopposed = t.checkUnopposed(next) == nil
+func (m *Meeting) NextChoices(e *Election) (c Choices) {
+	if next := m.NextRoundCandidatesAndSeats(e); len(next.Candidates) > 0 {
+		c.Methods = filter(Methods(), func(method Method) bool { return m.checkMethod(e, next, method) == nil })
+		c.Unopposed = e.checkUnopposed(next) == nil
 	}
-	if last := m.LastRound(t); last != nil {
-		ways := m.WaysFor(t.Office)
+	if last := m.LastRound(e); last != nil {
+		ways := m.WaysFor(e.Office)
 		c.Ways = filter(allWays(), func(w Way) bool {
 			suits := slices.Contains(ways, w) || slices.Contains(last.Ties, w)
-			if w == HigherScore && t.IsChoice() { // options have no scores
+			if w == HigherScore && e.IsChoice() { // options have no scores
 				return false
 			}
 			return suits && w != RunOff && m.checkWay(last, w) == nil
 		})
 	}
-	c.Reopen = m.checkCanReopen(t) == nil
+	c.Reopen = m.checkCanReopen(e) == nil
 	return c
 }
 
-// checkMethod returns an error unless the round next of t can be held by the given method.
-func (m *Meeting) checkMethod(t *Election, next Next, method Method) error {
-	last, isContested := m.LastRound(t), next.Seats > 0 && len(next.Candidates) > next.Seats
+// checkMethod returns an error unless the round next of e can be held by the given method.
+func (m *Meeting) checkMethod(e *Election, next Next, method Method) error {
+	last, isContested := m.LastRound(e), next.Seats > 0 && len(next.Candidates) > next.Seats
 	return firstError(
-		t.Rule.heldBy(method).check(),
+		e.Rule.heldBy(method).check(),
 		refuseIf(next.RunOff && last != nil && !last.Offers(RunOff), ErrWay, RunOff),
 		refuseIf(method == Consensus && isContested, ErrConsensusMany, len(next.Candidates), next.Seats),
 	)
 }
 
-// checkUnopposed returns an error unless the candidates in the round next of t can be declared elected.
-func (t *Election) checkUnopposed(next Next) error {
+// checkUnopposed returns an error unless the candidates in the round next of e can be declared elected.
+func (e *Election) checkUnopposed(next Next) error {
 	return firstError(
-		refuseIf(t.Office == Award || t.Rule.Nobody != "", ErrWrongMethod),
-		refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name),
+		refuseIf(e.Office == Award || e.Rule.Nobody != "", ErrWrongMethod),
+		refuseIf(len(next.Candidates) == 0, ErrNoCandidates, e.Name),
 		refuseIf(len(next.Candidates) > next.Seats, ErrConsensusMany, len(next.Candidates), next.Seats),
 	)
 }
 
 // checkWay returns an error unless the seats that r left open can be settled in the way w.
 func (m *Meeting) checkWay(r *Round, w Way) error {
-	t := m.Election(r.Election)
+	e := m.Election(r.Election)
 	switch {
-	case t == nil:
+	case e == nil:
 		return refuse(ErrWrongMethod)
 	case r.RatesEveryCandidate():
 		return refuse(ErrRatesOnly)
-	case m.openRoundOn(t) != nil:
-		return refuse(ErrRoundOpen, t.Name)
-	case m.LastRound(t) != r: // voided, or followed by another round
+	case m.openRoundOn(e) != nil:
+		return refuse(ErrRoundOpen, e.Name)
+	case m.LastRound(e) != r: // voided, or followed by another round
 		return refuse(ErrRoundClosed)
 	case r.Settlement != nil:
 		return refuse(ErrSettled)
 	case r.Verdict.Open == 0:
-		return refuse(ErrNoSeats, t.Name)
-	case !r.Offers(w), w == Council && t.IsChoice(): // the council decides only awards
+		return refuse(ErrNoSeats, e.Name)
+	case !r.Offers(w), w == Council && e.IsChoice(): // the council decides only awards
 		return refuse(ErrWay, w)
 	case w == LeaveOpen:
 		return nil
 	}
 	tied := r.TiedCandidates()
-	allQualify := !slices.ContainsFunc(tied, func(c Candidate) bool { return !m.qualifiesFor(t, c) })
+	allQualify := !slices.ContainsFunc(tied, func(c Candidate) bool { return !m.qualifiesFor(e, c) })
 	isTied := len(tied) >= r.Verdict.Open && allQualify && !m.hasNewListAfter(r)
-	refersAward := w == Council && t.IsAward() // nobody wins by it, so no pass mark applies
+	refersAward := w == Council && e.IsAward() // nobody wins by it, so no pass mark applies
 	return firstError(
 		refuseIf(!isTied, ErrNoTie),
 		refuseIf(!refersAward && !r.tieCanBeBroken(r.Verdict), ErrNoTie),
@@ -422,11 +422,11 @@ func (m *Meeting) checkWay(r *Round, w Way) error {
 // hasNewListAfter reports whether the meeting reopened nominations after r, and then added a name or
 // took one off. The candidates who tied in r are then no longer the only choice.
 func (m *Meeting) hasNewListAfter(r *Round) bool {
-	t := m.Election(r.Election)
-	return r.reopensNominations && slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
+	e := m.Election(r.Election)
+	return r.reopensNominations && slices.ContainsFunc(e.Nominees, func(n *Nominee) bool {
 		hasStood := func(x *Round) bool { return indexByID(x.Candidates, n.ID) >= 0 }
 		if n.Standing == Eligible {
-			return !slices.ContainsFunc(m.DeclaredOn(t), hasStood)
+			return !slices.ContainsFunc(m.DeclaredOn(e), hasStood)
 		}
 		return hasStood(r)
 	})
@@ -446,14 +446,14 @@ func (m *Meeting) bestScoresInTie(r *Round) (best []ID) {
 	return best
 }
 
-// checkCanReopen returns an error unless the nominations for t can be reopened. After a round, a seat
+// checkCanReopen returns an error unless the nominations for e can be reopened. After a round, a seat
 // must still be free.
-func (m *Meeting) checkCanReopen(t *Election) error {
-	last := m.LastRound(t)
+func (m *Meeting) checkCanReopen(e *Election) error {
+	last := m.LastRound(e)
 	isBetweenRounds := last != nil && (last.Renominates() || last.hasFreeSeats())
 	return firstError(
-		refuseIf(last != nil && (t.From != "" || !isBetweenRounds), ErrListFrozen, t.Name),
-		refuseIf(!t.Closed, ErrNominationsOpen, t.Name),
+		refuseIf(last != nil && (e.From != "" || !isBetweenRounds), ErrListFrozen, e.Name),
+		refuseIf(!e.Closed, ErrNominationsOpen, e.Name),
 	)
 }
 
@@ -481,11 +481,11 @@ func (r Rule) leavesOutBlanksAsInvalid() bool {
 	return r.Base == tally.Valid && r.Blank == tally.BlankInvalid && r.Threshold.Num > 0 && !r.Recuse
 }
 
-// baseAsHeld returns the base for a round of t. derived is its rule from ruleForRound, and held is its
+// baseAsHeld returns the base for a round of e. derived is its rule from ruleForRound, and held is its
 // stored rule, or nil. Earlier releases counted abstentions as valid votes even if blank ballot papers
 // were invalid. Such a round keeps that base, so that its verdict does not change.
-func (t *Election) baseAsHeld(derived Rule, held *Rule) tally.Base {
-	if held != nil && held.leavesOutBlanksAsInvalid() && t.Rule.Base == tally.Valid {
+func (e *Election) baseAsHeld(derived Rule, held *Rule) tally.Base {
+	if held != nil && held.leavesOutBlanksAsInvalid() && e.Rule.Base == tally.Valid {
 		return tally.Valid
 	}
 	return derived.Base
@@ -493,8 +493,8 @@ func (t *Election) baseAsHeld(derived Rule, held *Rule) tally.Base {
 
 // ruleForRound returns the election's voting rule, adjusted for a round that fills the given number
 // of seats by the given method.
-func (t *Election) ruleForRound(seats int, method Method) Rule {
-	r := t.Rule
+func (e *Election) ruleForRound(seats int, method Method) Rule {
+	r := e.Rule
 	r.Rule = r.WithQuota(seats)
 	r = r.heldBy(method)
 	if !method.Secret() { // the type of paper and the limit on its marks do not apply
@@ -558,12 +558,12 @@ func (b SeatDeclined) check(m *Meeting, at time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	t := m.Election(r.Election)
+	e := m.Election(r.Election)
 	return firstError(
 		m.checkRunning(at),
-		refuseIf(m.openRoundOn(t) != nil, ErrRoundOpen, t.Name),
-		refuseIf(m.LastRound(t) != r, ErrRoundClosed),
-		refuseIf(b.Then == NewBallot && !m.canRefillSeat(t), ErrNoCandidates, t.Name),
+		refuseIf(m.openRoundOn(e) != nil, ErrRoundOpen, e.Name),
+		refuseIf(m.LastRound(e) != r, ErrRoundClosed),
+		refuseIf(b.Then == NewBallot && !m.canRefillSeat(e), ErrNoCandidates, e.Name),
 		refuseIf(b.Then == NextInVotes && (b.Next == "" || b.Next != m.RunnerUp(r).ID), ErrNobodyNext),
 		checkNotBefore(at, r.Ended),
 	)
@@ -574,34 +574,35 @@ func (b SeatDeclined) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	t := m.Election(r.Election)
-	if t == nil {
+	e := m.Election(r.Election)
+	if e == nil {
 		return refuse(ErrWrongMethod)
 	}
 	return firstError(
 		checkOneOf(b.Then, Successions()...),
-		errorOf(requireByID(m.Winners(t), b.Nominee)),
+		errorOf(requireByID(m.Winners(e), b.Nominee)),
 		refuseIf(b.Next != "" && (b.Then != NextInVotes || indexByID(r.Candidates, b.Next) < 0), ErrUnknown, b.Next),
 	)
 }
 
 func (b SeatDeclined) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
-	t := m.Election(r.Election)
+	election := m.Election(r.Election)
 	r.Declined = append(r.Declined,
 		Decline{
-			By: findByID(m.Winners(t), b.Nominee), Then: b.Then, Next: findByID(r.Candidates, b.Next), At: e.Occurred,
-			Ineligible: b.Ineligible, OfAward: t.Office == Award,
+			By: findByID(m.Winners(election), b.Nominee), Then: b.Then, Next: findByID(r.Candidates, b.Next),
+			At:         e.Occurred,
+			Ineligible: b.Ineligible, OfAward: election.Office == Award,
 		})
-	if b.Then == NewBallot && len(m.remainingCandidates(t)) == 0 {
-		m.reopenNominations(t, e)
+	if b.Then == NewBallot && len(m.remainingCandidates(election)) == 0 {
+		m.reopenNominations(election, e)
 	}
 	m.refreshNomineesFromWinners()
 }
 
-// canRefillSeat reports whether a further round of t could fill a seat that a winner gives up.
-func (m *Meeting) canRefillSeat(t *Election) bool {
-	return t.Rule.Quota > 0 && (t.From == "" || len(m.remainingCandidates(t)) > 0)
+// canRefillSeat reports whether a further round of e could fill a seat that a winner gives up.
+func (m *Meeting) canRefillSeat(e *Election) bool {
+	return e.Rule.Quota > 0 && (e.From == "" || len(m.remainingCandidates(e)) > 0)
 }
 
 // RunnerUp returns the candidate who is next in line for a seat after the vote
@@ -609,11 +610,11 @@ func (m *Meeting) canRefillSeat(t *Election) bool {
 // reached the required majority. It returns the zero Candidate if there is none
 // or there is a tie; the order on the ballot paper never decides.
 func (m *Meeting) RunnerUp(r *Round) (next Candidate) {
-	t, most := m.Election(r.Election), 0
-	if t == nil {
+	e, most := m.Election(r.Election), 0
+	if e == nil {
 		return next
 	}
-	left := m.remainingCandidates(t)
+	left := m.remainingCandidates(e)
 	for i, n := range r.Verdict.Names {
 		switch c := r.Candidates[i]; {
 		case !n.Passes || n.Agree < most || indexByID(left, c.ID) < 0:
@@ -632,31 +633,31 @@ func (r *Round) seatsForNewBallot() int {
 	return countFunc(r.Declined, func(d Decline) bool { return d.Then == NewBallot })
 }
 
-// HasDeclined reports whether a nominee was elected in t and declined the seat.
-func (m *Meeting) HasDeclined(t *Election, nominee ID) bool {
-	return slices.ContainsFunc(m.DeclaredOn(t), func(r *Round) bool {
+// HasDeclined reports whether a nominee was elected in e and declined the seat.
+func (m *Meeting) HasDeclined(e *Election, nominee ID) bool {
+	return slices.ContainsFunc(m.DeclaredOn(e), func(r *Round) bool {
 		return slices.ContainsFunc(r.Declined, func(d Decline) bool { return d.By.ID == nominee })
 	})
 }
 
-// undecidedCandidates returns the candidates for t who have neither won a seat,
+// undecidedCandidates returns the candidates for e who have neither won a seat,
 // declined one, nor withdrawn after a round.
-func (m *Meeting) undecidedCandidates(t *Election) []Candidate {
-	won := m.Winners(t)
-	return filter(m.Candidates(t), func(c Candidate) bool {
-		return indexByID(won, c.ID) < 0 && !m.HasDeclined(t, c.ID) && !m.WithdrewBetweenRounds(t, c.ID)
+func (m *Meeting) undecidedCandidates(e *Election) []Candidate {
+	won := m.Winners(e)
+	return filter(m.Candidates(e), func(c Candidate) bool {
+		return indexByID(won, c.ID) < 0 && !m.HasDeclined(e, c.ID) && !m.WithdrewBetweenRounds(e, c.ID)
 	})
 }
 
-// remainingCandidates returns the undecided candidates who still qualify for t.
-func (m *Meeting) remainingCandidates(t *Election) []Candidate {
-	return filter(m.undecidedCandidates(t), func(c Candidate) bool { return m.qualifiesFor(t, c) })
+// remainingCandidates returns the undecided candidates who still qualify for e.
+func (m *Meeting) remainingCandidates(e *Election) []Candidate {
+	return filter(m.undecidedCandidates(e), func(c Candidate) bool { return m.qualifiesFor(e, c) })
 }
 
-// qualifiesFor reports whether c may stand in t. That is false only if t draws on the winners of
-// another vote, and c has ceased to be one since t was first voted on.
-func (m *Meeting) qualifiesFor(t *Election, c Candidate) bool {
-	source := m.Election(t.From)
+// qualifiesFor reports whether c may stand in e. That is false only if e draws on the winners of
+// another vote, and c has ceased to be one since e was first voted on.
+func (m *Meeting) qualifiesFor(e *Election, c Candidate) bool {
+	source := m.Election(e.From)
 	if source == nil {
 		return true
 	}
@@ -665,19 +666,19 @@ func (m *Meeting) qualifiesFor(t *Election, c Candidate) bool {
 	return isBeingCorrected || indexByID(m.Winners(source), c.ID) >= 0
 }
 
-// UnqualifiedWinners returns the winners of t who are no longer winners of the vote from which t
+// UnqualifiedWinners returns the winners of e who are no longer winners of the vote from which e
 // draws its candidates, because they declined it or its result was corrected.
-func (m *Meeting) UnqualifiedWinners(t *Election) []Candidate {
-	return filter(m.Winners(t), func(c Candidate) bool { return !m.qualifiesFor(t, c) })
+func (m *Meeting) UnqualifiedWinners(e *Election) []Candidate {
+	return filter(m.Winners(e), func(c Candidate) bool { return !m.qualifiesFor(e, c) })
 }
 
 // Holds returns the other offices to which this meeting has already elected c,
-// a candidate in the election t. If the candidates for t are the winners of
-// another election, that election is omitted. It returns nil if t is an award.
-func (m *Meeting) Holds(t *Election, c Candidate) []*Election {
+// a candidate in the election e. If the candidates for e are the winners of
+// another election, that election is omitted. It returns nil if e is an award.
+func (m *Meeting) Holds(e *Election, c Candidate) []*Election {
 	return filter(m.Elections, func(other *Election) bool {
-		bothOffices := t.Office != Award && other.Office != Award
-		return bothOffices && other != t && other.ID != t.From && slices.ContainsFunc(m.Winners(other), c.isSameAs)
+		bothOffices := e.Office != Award && other.Office != Award
+		return bothOffices && other != e && other.ID != e.From && slices.ContainsFunc(m.Winners(other), c.isSameAs)
 	})
 }
 

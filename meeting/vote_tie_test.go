@@ -194,10 +194,10 @@ func (r *harness) beginWithFourPresent() *harness {
 	return r
 }
 
-func (r *harness) wantWinners(t *Election, want ...ID) {
+func (r *harness) wantWinners(e *Election, want ...ID) {
 	r.t.Helper()
 	var got []ID
-	for _, c := range r.m.Winners(t) {
+	for _, c := range r.m.Winners(e) {
 		got = append(got, c.ID)
 	}
 	if !slices.Equal(got, want) {

@@ -41,8 +41,8 @@ func (r Record) steps() []Step {
 			panic(err)
 		}
 		if created, ok := body.(meeting.Created); ok {
-			for _, t := range created.Elections {
-				isDrawn[t.ID] = t.From != ""
+			for _, election := range created.Elections {
+				isDrawn[election.ID] = election.From != ""
 			}
 		}
 		if opened, ok := body.(meeting.RoundOpened); ok && opened.Election != "" && !isDrawn[opened.Election] {

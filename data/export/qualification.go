@@ -27,10 +27,10 @@ func (w unqualifiedWarning) Sentence() lang.Text {
 // warnOfUnqualifiedWinners reports each award of m that the proposal recommends for such a winner.
 func (o Office) warnOfUnqualifiedWinners(m *meeting.Meeting) {
 	public := m.Public()
-	for _, t := range public.Elections {
-		names := meeting.Names(public.UnqualifiedWinners(t))
-		if len(names) > 0 && t.WinnersNeedOutsideApproval() && o.OnWarning != nil {
-			o.OnWarning(unqualifiedWarning{strings.Join(names, "; "), t.Name, public.Election(t.From).Name})
+	for _, e := range public.Elections {
+		names := meeting.Names(public.UnqualifiedWinners(e))
+		if len(names) > 0 && e.WinnersNeedOutsideApproval() && o.OnWarning != nil {
+			o.OnWarning(unqualifiedWarning{strings.Join(names, "; "), e.Name, public.Election(e.From).Name})
 		}
 	}
 }

@@ -173,7 +173,7 @@ func hasConclusions(m *meeting.Meeting) bool {
 	return slices.ContainsFunc(m.Decisions, func(d *meeting.Decision) bool {
 		return d.Struck == "" && !m.Procedural(d)
 	}) ||
-		slices.ContainsFunc(m.Actions, func(d *meeting.Action) bool { return d.Own() || !d.Done }) ||
+		slices.ContainsFunc(m.Actions, func(a *meeting.Action) bool { return a.Own() || !a.Done }) ||
 		slices.ContainsFunc(m.Items, func(it *meeting.Item) bool {
 			return it.Type == meeting.Directing && m.HasTypedText(it)
 		})
@@ -359,7 +359,7 @@ func awaitsAction(m *meeting.Meeting) bool {
 // hasAssignedAction reports whether an action (work for someone to do) was
 // assigned during the agenda item.
 func hasAssignedAction(m *meeting.Meeting, it *meeting.Item) bool {
-	return slices.ContainsFunc(m.Actions, func(d *meeting.Action) bool { return d.Item == it.ID })
+	return slices.ContainsFunc(m.Actions, func(a *meeting.Action) bool { return a.Item == it.ID })
 }
 
 // nominationSteps returns the steps for the nominations that precede every vote of the
@@ -369,7 +369,7 @@ func nominationSteps(m *meeting.Meeting) (steps stepList) {
 		steps = append(steps, stepsToNominate(m, b)...)
 	}
 	for _, b := range m.DueVotes() {
-		if t := m.Election(b.Election); t != nil && m.UsesCombinedPaper(t) {
+		if e := m.Election(b.Election); e != nil && m.UsesCombinedPaper(e) {
 			steps = append(steps, stepsToNominate(m, b)...)
 		}
 	}
@@ -379,22 +379,22 @@ func nominationSteps(m *meeting.Meeting) (steps stepList) {
 // stepsToNominate returns the steps that take and close the nominations for the election of
 // b. If that election is only offered, a single step adds it.
 func stepsToNominate(m *meeting.Meeting, b meeting.PlanRow) (steps stepList) {
-	t := m.Election(b.Election)
+	e := m.Election(b.Election)
 	switch {
-	case t == nil:
+	case e == nil:
 		return stepList{{Duty: AddElection, Item: m.Item(b.Item)}}
-	case t.Closed || t.From != "" || m.IsPostponedOrSkipped(t):
+	case e.Closed || e.From != "" || m.IsPostponedOrSkipped(e):
 		return nil
 	}
-	named := m.HasListToClose(t)
-	steps.addIf(b.Item != "" || wasReopened(t) || m.IsAddedToPage(t), Step{Duty: Nominate, Election: t, Another: named})
-	steps.addIf(named, Step{Duty: CloseList, Election: t})
+	named := m.HasListToClose(e)
+	steps.addIf(b.Item != "" || wasReopened(e) || m.IsAddedToPage(e), Step{Duty: Nominate, Election: e, Another: named})
+	steps.addIf(named, Step{Duty: CloseList, Election: e})
 	return steps
 }
 
-// wasReopened reports whether the nominations for t have ever been reopened.
-func wasReopened(t *meeting.Election) bool {
-	return slices.ContainsFunc(t.ListChanges, func(change meeting.ListChange) bool {
+// wasReopened reports whether the nominations for e have ever been reopened.
+func wasReopened(e *meeting.Election) bool {
+	return slices.ContainsFunc(e.ListChanges, func(change meeting.ListChange) bool {
 		_, reopened := change.Body.(meeting.NominationsReopened)
 		return reopened
 	})
@@ -412,19 +412,19 @@ func electionSteps(m *meeting.Meeting) (steps stepList) {
 // stepsToElect returns the remaining steps of the vote b, from its nominations to its seats.
 // A secret ballot that lacks its tellers is preceded by the step that names them.
 func stepsToElect(m *meeting.Meeting, b meeting.PlanRow) stepList {
-	steps, t := stepsToNominate(m, b), m.Election(b.Election)
-	if t == nil || m.IsPostponedOrSkipped(t) || !m.IsReadyToDecide(t) {
+	steps, e := stepsToNominate(m, b), m.Election(b.Election)
+	if e == nil || m.IsPostponedOrSkipped(e) || !m.IsReadyToDecide(e) {
 		return steps
 	}
-	switch last := m.LastRound(t); {
-	case last != nil && last.ChosenForNext != nil && len(m.NextChoices(t).Methods) > 0: // a further round follows
+	switch last := m.LastRound(e); {
+	case last != nil && last.ChosenForNext != nil && len(m.NextChoices(e).Methods) > 0: // a further round follows
 	case last != nil && !last.Renominates():
-		return append(steps, Step{Duty: SettleSeats, Election: t, Round: last})
-	case m.CanDeclareUnopposed(t) && m.SheetOf(t) == nil:
-		return append(steps, Step{Duty: DeclareElected, Election: t})
+		return append(steps, Step{Duty: SettleSeats, Election: e, Round: last})
+	case m.CanDeclareUnopposed(e) && m.SheetOf(e) == nil:
+		return append(steps, Step{Duty: DeclareElected, Election: e})
 	}
-	steps.addIf(t.Rule.Method.Secret() && m.AwaitsTellers(), Step{Duty: NameTellers, Election: t})
-	return append(steps, Step{Duty: OpenVote, Election: t})
+	steps.addIf(e.Rule.Method.Secret() && m.AwaitsTellers(), Step{Duty: NameTellers, Election: e})
+	return append(steps, Step{Duty: OpenVote, Election: e})
 }
 
 // openVoteSteps returns the next step of each open vote. The latest vote comes
@@ -551,10 +551,10 @@ func absentOfficerSteps(m *meeting.Meeting) (steps stepList) {
 	return steps
 }
 
-// itemOfVote returns the item under which the plan has the vote on t, or nil if there is none.
-func itemOfVote(m *meeting.Meeting, t *meeting.Election) *meeting.Item {
+// itemOfVote returns the item under which the plan has the vote on e, or nil if there is none.
+func itemOfVote(m *meeting.Meeting, e *meeting.Election) *meeting.Item {
 	for _, row := range m.Plan() {
-		if row.Type == meeting.Balloting && row.Election == t.ID {
+		if row.Type == meeting.Balloting && row.Election == e.ID {
 			return m.Item(row.Item)
 		}
 	}

@@ -58,8 +58,8 @@ func confidentialVoteDocuments(m *meeting.Meeting) (documents []Document) {
 func onlyConfidentialVotes(m *meeting.Meeting) *meeting.Meeting {
 	secrets := m.Secrets()
 	only := *m
-	only.Elections = slices.DeleteFunc(slices.Clone(m.Elections), func(t *meeting.Election) bool {
-		return !secrets.IsConfidential(t.ID)
+	only.Elections = slices.DeleteFunc(slices.Clone(m.Elections), func(e *meeting.Election) bool {
+		return !secrets.IsConfidential(e.ID)
 	})
 	only.Rounds = slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
 		return !secrets.IsConfidential(r.ID)

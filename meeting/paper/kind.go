@@ -67,12 +67,12 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 	case NoCongress:
 		planned = m.Info.Settings.Congress()
 	case NoPile:
-		planned = plans(func(t *meeting.Election) bool { return t.Rule.Method == meeting.SecretPapers })
+		planned = plans(func(e *meeting.Election) bool { return e.Rule.Method == meeting.SecretPapers })
 	case NoBallot, NoElection:
-		planned = plans(func(t *meeting.Election) bool { return t.Rule.Method.Secret() })
+		planned = plans(func(e *meeting.Election) bool { return e.Rule.Method.Secret() })
 	case NoProposed:
-		planned = plans(func(t *meeting.Election) bool {
-			return t.IsAward() && !t.GivesEveryCandidateAGrade()
+		planned = plans(func(e *meeting.Election) bool {
+			return e.IsAward() && !e.GivesEveryCandidateAGrade()
 		})
 	case NoPledge:
 		planned = plansItem(m, meeting.Pledging)

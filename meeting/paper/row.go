@@ -182,7 +182,7 @@ func hasEqualVotes(m *meeting.Meeting) bool { return !m.IsWeighted() }
 // countsByHand reports whether the tellers report the totals of some election
 // or award, instead of entering each ballot paper.
 func countsByHand(m *meeting.Meeting) bool {
-	return slices.ContainsFunc(m.Elections, func(t *meeting.Election) bool {
-		return t.Rule.Method == meeting.SecretTotals
+	return slices.ContainsFunc(m.Elections, func(e *meeting.Election) bool {
+		return e.Rule.Method == meeting.SecretTotals
 	})
 }

@@ -27,8 +27,8 @@ func (r Roster) AddingAwards() Roster {
 func missingAwards(m *meeting.Meeting, rows []Row) (names []string) {
 	const minLetters, maxLetters = 4, 200
 	seenCells, seenNames := map[string]bool{}, map[string]bool{}
-	for _, t := range m.Elections {
-		seenNames[name.Search(t.Name)] = true
+	for _, e := range m.Elections {
+		seenNames[name.Search(e.Name)] = true
 	}
 	for _, row := range rows {
 		for _, cell := range row.awardCells {
@@ -67,10 +67,10 @@ func (p *Plan) planAwards(m *meeting.Meeting, newID func() string) *meeting.Meet
 	extended := *m
 	extended.Elections = slices.Clip(m.Elections)
 	for _, award := range names {
-		t := meeting.NewElection{ID: meeting.ID(newID()), Name: award, Office: meeting.Award}
-		t = m.ElectionRule().On(t).WithRecipients()
-		p.NewAwards, extended.Elections = append(p.NewAwards, t), append(extended.Elections,
-			&meeting.Election{NewElection: t})
+		e := meeting.NewElection{ID: meeting.ID(newID()), Name: award, Office: meeting.Award}
+		e = m.ElectionRule().On(e).WithRecipients()
+		p.NewAwards, extended.Elections = append(p.NewAwards, e), append(extended.Elections,
+			&meeting.Election{NewElection: e})
 	}
 	return &extended
 }
@@ -111,12 +111,12 @@ func (e *Entry) planRegistrations(m *meeting.Meeting, r Roster, registered map[r
 		for _, text := range unknown {
 			report(NoAward, text)
 		}
-		for _, t := range elections {
+		for _, election := range elections {
 			switch {
-			case t.Recipients() == ineligible:
-				report(OthersAward, t.Name)
-			case !slices.Contains(e.Awards, t) && !registered[registration{t.ID, e.member.ID}]:
-				e.Awards = append(e.Awards, t)
+			case election.Recipients() == ineligible:
+				report(OthersAward, election.Name)
+			case !slices.Contains(e.Awards, election) && !registered[registration{election.ID, e.member.ID}]:
+				e.Awards = append(e.Awards, election)
 			}
 		}
 	}
@@ -150,11 +150,11 @@ func matchAwardNames(m *meeting.Meeting, text string) (elections []*meeting.Elec
 	for rest := name.Search(text) + " "; strings.TrimSpace(rest) != ""; {
 		var longest *meeting.Election
 		n := 0
-		for _, t := range m.Elections {
-			for _, awardName := range []string{t.Name, t.OnPaper()} {
+		for _, e := range m.Elections {
+			for _, awardName := range []string{e.Name, e.OnPaper()} {
 				words := name.Search(awardName) + " "
-				if t.IsAward() && len(words) > n && strings.HasPrefix(rest, words) {
-					longest, n = t, len(words)
+				if e.IsAward() && len(words) > n && strings.HasPrefix(rest, words) {
+					longest, n = e, len(words)
 				}
 			}
 		}

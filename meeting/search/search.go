@@ -85,13 +85,13 @@ func Findings(m *meeting.Meeting) []Finding {
 		fs.add(f, u.Names()[1:]...)
 	}
 
-	for _, t := range m.Elections {
-		for _, e := range m.Endings(t) {
+	for _, election := range m.Elections {
+		for _, e := range m.Endings(election) {
 			fs.add(Finding{
-				Kind: FoundProposal, ID: e.Nominee.ID, Election: t.ID, Verb: t.VerbForAwardResult(),
-				Name: e.Name, About: t.Name, Outcome: e.Outcome, Level: e.Level,
+				Kind: FoundProposal, ID: e.Nominee.ID, Election: election.ID, Verb: election.VerbForAwardResult(),
+				Name: e.Name, About: election.Name, Outcome: e.Outcome, Level: e.Level,
 			},
-				t.Official, e.Nominee.By, e.Nominee.Seconder)
+				election.Official, e.Nominee.By, e.Nominee.Seconder)
 		}
 	}
 
@@ -106,11 +106,11 @@ func Findings(m *meeting.Meeting) []Finding {
 	for _, d := range m.Decisions {
 		fs.add(decisionFinding(m, d))
 	}
-	for _, d := range m.Actions {
+	for _, a := range m.Actions {
 		fs.add(Finding{
-			Kind: FoundAction, ID: d.ID, Name: d.Text, About: d.Owner, Outcome: statusIf(d.Done, Done, ToDo),
+			Kind: FoundAction, ID: a.ID, Name: a.Text, About: a.Owner, Outcome: statusIf(a.Done, Done, ToDo),
 		},
-			d.By)
+			a.By)
 	}
 
 	for _, r := range m.Register {
@@ -209,8 +209,8 @@ func decisionFinding(m *meeting.Meeting, d *meeting.Decision) Finding {
 	f := Finding{Kind: FoundDecision, ID: d.ID, Name: d.Text, Outcome: statusIf(d.Struck != "", StruckOut, InForce)}
 	if r := m.Round(d.Round); r != nil {
 		won := r.Verdict.Elected
-		if t := m.Election(r.Election); t != nil && d.Whole && d.Struck == "" {
-			won = meeting.Names(m.Winners(t))
+		if e := m.Election(r.Election); e != nil && d.Whole && d.Struck == "" {
+			won = meeting.Names(m.Winners(e))
 		}
 		if s := r.Settlement; d.Settles && s != nil { // a voided round has no Settlement
 			won = s.Names

@@ -59,8 +59,8 @@ func (w *chainWriter) hold() {
 	for _, u := range w.m.Units {
 		w.record(at, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
 	}
-	for _, d := range w.m.Carried()[:len(w.m.Carried())/2] {
-		w.record(at, meeting.ActionDone{Action: d.ID, Done: true})
+	for _, a := range w.m.Carried()[:len(w.m.Carried())/2] {
+		w.record(at, meeting.ActionDone{Action: a.ID, Done: true})
 	}
 	for _, u := range w.m.Units[:5] {
 		action := meeting.NewAction{ID: w.NewID(), Text: "Mend trailer " + string(w.NewID()), Owner: u.Name}

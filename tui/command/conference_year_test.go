@@ -220,7 +220,7 @@ func (y clusterYear) directAndSign(task, period string) {
 	y.goOnUntilSigning()
 	y.press("ctrl+y")
 
-	if !slices.ContainsFunc(y.savedMeeting().Actions, func(d *meeting.Action) bool { return d.Due == period }) {
+	if !slices.ContainsFunc(y.savedMeeting().Actions, func(a *meeting.Action) bool { return a.Due == period }) {
 		y.t.Errorf("no action is due in %s", period)
 	}
 }

@@ -115,26 +115,26 @@ func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.PlanRo
 	var missingFlags []string
 	rows = m.Plan()
 	for _, row := range m.Plan() {
-		t := m.Election(row.Election)
-		if t == nil || row.Type != meeting.Balloting {
+		e := m.Election(row.Election)
+		if e == nil || row.Type != meeting.Balloting {
 			continue
 		}
 
 		switch suggested := suggestedSeats(m, row); {
-		case file.seats.has(t.Name):
-			if seats := file.seats[t.Name]; seats != t.Rule.Quota {
-				changes = append(changes, t.EventToSetSeats(seats))
+		case file.seats.has(e.Name):
+			if seats := file.seats[e.Name]; seats != e.Rule.Quota {
+				changes = append(changes, e.EventToSetSeats(seats))
 			}
-		case t.GivesEveryCandidateAGrade():
+		case e.GivesEveryCandidateAGrade():
 		case suggested == 0:
-			if proposed, ok := m.EventToProposeSeats(t); ok {
+			if proposed, ok := m.EventToProposeSeats(e); ok {
 				changes = append(changes, proposed)
 			}
-		case suggested == t.Rule.Quota:
-		case file.isUnusedSample(t):
-			rows, changes = withOfferFor(rows, t), append(changes, meeting.ElectionRemoved{Election: t.ID})
+		case suggested == e.Rule.Quota:
+		case file.isUnusedSample(e):
+			rows, changes = withOfferFor(rows, e), append(changes, meeting.ElectionRemoved{Election: e.ID})
 		default:
-			missingFlags = append(missingFlags, fmt.Sprintf("--seats %q", t.Name+"=N"))
+			missingFlags = append(missingFlags, fmt.Sprintf("--seats %q", e.Name+"=N"))
 		}
 	}
 
@@ -147,18 +147,18 @@ func (file *agendaFile) planWithSeats(m *meeting.Meeting) (rows []meeting.PlanRo
 	return rows, changes, nil
 }
 
-// isUnusedSample reports whether nothing would be lost by removing t, because it is not inherited and has no entries.
-func (file *agendaFile) isUnusedSample(t *meeting.Election) bool {
-	old := file.before.Election(t.ID)
+// isUnusedSample reports whether nothing would be lost by removing e, because it is not inherited and has no entries.
+func (file *agendaFile) isUnusedSample(e *meeting.Election) bool {
+	old := file.before.Election(e.ID)
 	return old == nil || agendaedit.OwnElection(file.before, old.Name) == nil
 }
 
-// withOfferFor returns a copy of rows in which the nominations and the vote of t are an offer of its name.
-func withOfferFor(rows []meeting.PlanRow, t *meeting.Election) []meeting.PlanRow {
+// withOfferFor returns a copy of rows in which the nominations and the vote of e are an offer of its name.
+func withOfferFor(rows []meeting.PlanRow, e *meeting.Election) []meeting.PlanRow {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
-		if row.Election == t.ID && row.Type != meeting.Announcing {
-			rows[i].Election, rows[i].Offer = "", t.Name
+		if row.Election == e.ID && row.Type != meeting.Announcing {
+			rows[i].Election, rows[i].Offer = "", e.Name
 		}
 	}
 	return rows
@@ -166,14 +166,14 @@ func withOfferFor(rows []meeting.PlanRow, t *meeting.Election) []meeting.PlanRow
 
 // suggestedSeats returns the seats that the item of row suggests for its election, or 0 if it suggests none.
 func suggestedSeats(m *meeting.Meeting, row meeting.PlanRow) int {
-	t := m.Election(row.Election)
-	if statedSeats(m, row) > 0 && t.Rule.Quota > 0 { // see seatChanges
-		return t.Rule.Quota
+	e := m.Election(row.Election)
+	if statedSeats(m, row) > 0 && e.Rule.Quota > 0 { // see seatChanges
+		return e.Rule.Quota
 	}
 
 	titles := agendaedit.TitlesOf(m, m.Item(row.Item))
 	others := slices.DeleteFunc(m.Plan(), func(p meeting.PlanRow) bool { return p == row })
-	offer := meeting.PlanRow{Type: meeting.Balloting, Offer: agendaedit.NameAsIn(titles, t.Name), Item: row.Item}
+	offer := meeting.PlanRow{Type: meeting.Balloting, Offer: agendaedit.NameAsIn(titles, e.Name), Item: row.Item}
 	seats, _ := agendaedit.ProposeSeats(m, others, offer, titles)
 
 	// In "Bình xét Cờ thi đua (13 đơn vị)", the number may be that of the voters.

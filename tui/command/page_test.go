@@ -69,8 +69,8 @@ func describePage(m *meeting.Meeting) string {
 	for _, d := range m.Decisions {
 		fmt.Fprintf(&b, "decision %d, item %s: %s\n", m.PrintedNumber(d), m.Item(d.Item).Number, d.Text)
 	}
-	for _, d := range m.Actions {
-		fmt.Fprintf(&b, "action, item %s: %s | %s | %s\n", m.Item(d.Item).Number, d.Text, d.Owner, d.Due)
+	for _, a := range m.Actions {
+		fmt.Fprintf(&b, "action, item %s: %s | %s | %s\n", m.Item(a.Item).Number, a.Text, a.Owner, a.Due)
 	}
 	fmt.Fprintf(&b, "next %s %s, %d votes", m.NextDate.Date, m.NextDate.Time, len(m.Rounds))
 	return b.String()

@@ -42,7 +42,7 @@ func AwardList(m *meeting.Meeting) []document.Document {
 // empty columns, such as scores or remarks.
 func (w *Writer) awardTable(elections []*meeting.Election) document.Table {
 	noun := w.terms.NomineeNoun(elections[0])
-	if slices.ContainsFunc(elections, func(t *meeting.Election) bool { return w.terms.NomineeNoun(t) != noun }) {
+	if slices.ContainsFunc(elections, func(e *meeting.Election) bool { return w.terms.NomineeNoun(e) != noun }) {
 		noun = prose.MixedNoun
 	}
 	t := w.NumberedTable(3,
@@ -132,8 +132,8 @@ func (w *Writer) groupAwardRowsByWinnerType(table document.Table, winnerTypes []
 // whether the awards were decided by ballot, by hands or without figures.
 func (w *Writer) votesColumnTitle(elections []*meeting.Election) string {
 	var heads []string
-	for _, t := range elections {
-		for _, x := range w.M.Wins(t) {
+	for _, e := range elections {
+		for _, x := range w.M.Wins(e) {
 			noun := terms.NounForNumberOfVotes(x.Round.Method)
 			if x.Round.Stated != nil {
 				noun = lang.Text{"kết quả", "result"}
@@ -151,11 +151,11 @@ func (w *Writer) votesColumnTitle(elections []*meeting.Election) string {
 // awards share a total, or else for each award.
 func (w *Writer) writePercentageDenominators(elections []*meeting.Election) {
 	var bases, perAward []string
-	for _, t := range elections {
-		awardBases := w.percentageDenominators(t)
+	for _, e := range elections {
+		awardBases := w.percentageDenominators(e)
 		if len(awardBases) > 0 {
 			bases = append(bases, awardBases...)
-			perAward = append(perAward, t.OnPaper()+": "+prose.JoinSemicolons(awardBases))
+			perAward = append(perAward, e.OnPaper()+": "+prose.JoinSemicolons(awardBases))
 		}
 	}
 	bases = slices.Compact(bases)
@@ -172,10 +172,10 @@ func (w *Writer) writePercentageDenominators(elections []*meeting.Election) {
 }
 
 // percentageDenominators names the totals that the percentages of the winners of
-// t are calculated from. If the totals differ, each names its round.
-func (w *Writer) percentageDenominators(t *meeting.Election) []string {
+// e are calculated from. If the totals differ, each names its round.
+func (w *Writer) percentageDenominators(e *meeting.Election) []string {
 	var bases, withRounds []string
-	for _, x := range w.M.Wins(t) {
+	for _, x := range w.M.Wins(e) {
 		base := w.DescribePercentageDenominator(x)
 		withRound := base + " (" + w.terms.RoundLabel(x.Round.Number) + ")"
 		if base != "" && !slices.Contains(withRounds, withRound) {
@@ -183,7 +183,7 @@ func (w *Writer) percentageDenominators(t *meeting.Election) []string {
 		}
 	}
 	bases = slices.Compact(bases)
-	if len(bases) > 1 && len(w.M.DeclaredOn(t)) > 1 {
+	if len(bases) > 1 && len(w.M.DeclaredOn(e)) > 1 {
 		return withRounds
 	}
 	return bases

@@ -121,15 +121,15 @@ func (w *Writer) writeSeatsReferredToCouncil() {
 
 // joinAwardNames joins the official names of awards for use in a sentence.
 func (w *Writer) joinAwardNames(elections []*meeting.Election) string {
-	names := slice.Map(elections, func(t *meeting.Election) string { return name.Normalize(t.OnPaper()) })
+	names := slice.Map(elections, func(e *meeting.Election) string { return name.Normalize(e.OnPaper()) })
 	return prose.JoinWithAnd(w.Lang(), names)
 }
 
 // proposedAwards returns the awards that have at least one winner. It excludes
 // elections and whatever else the meeting decides itself, which need no proposal.
 func proposedAwards(m *meeting.Meeting) []*meeting.Election {
-	return slices.DeleteFunc(slices.Clone(m.Elections), func(t *meeting.Election) bool {
-		return !t.WinnersNeedOutsideApproval() || len(m.Winners(t)) == 0
+	return slices.DeleteFunc(slices.Clone(m.Elections), func(e *meeting.Election) bool {
+		return !e.WinnersNeedOutsideApproval() || len(m.Winners(e)) == 0
 	})
 }
 
@@ -141,19 +141,19 @@ func proposedAwards(m *meeting.Meeting) []*meeting.Election {
 // only if an award grades its candidates or uses a custom verb, such as "công
 // nhận" (recognise).
 func (w *Writer) awardProposalSubjectLine(elections []*meeting.Election) string {
-	hasOwnPurpose := func(t *meeting.Election) bool {
-		return w.terms.PurposeOfGradedOrRewordedAward(t) != "" && !w.asksAddressee(t)
+	hasOwnPurpose := func(e *meeting.Election) bool {
+		return w.terms.PurposeOfGradedOrRewordedAward(e) != "" && !w.asksAddressee(e)
 	}
 	if !slices.ContainsFunc(elections, hasOwnPurpose) {
 		return ""
 	}
 	var purposes []string
-	for i, t := range elections {
-		if i > 0 && namesGrantor(t) && t.VerbForAwardResult() == elections[i-1].VerbForAwardResult() {
-			purposes[len(purposes)-1] += ", " + prose.AsClause(t.OnPaper())
+	for i, e := range elections {
+		if i > 0 && namesGrantor(e) && e.VerbForAwardResult() == elections[i-1].VerbForAwardResult() {
+			purposes[len(purposes)-1] += ", " + prose.AsClause(e.OnPaper())
 			continue
 		}
-		purposes = append(purposes, w.terms.ElectionOrAwardPurpose(t))
+		purposes = append(purposes, w.terms.ElectionOrAwardPurpose(e))
 	}
 	subject, year := "Về việc "+prose.JoinSemicolons(purposes), " năm "+w.M.Info.YearName(w.M.Info.Year)
 	return strings.TrimSuffix(subject, year) + year

@@ -21,14 +21,14 @@ func (w *Writer) writeAwardProposalBody(elections []*meeting.Election) {
 	w.writeLegalBasis()
 	w.writeMeetingDateAndAttendance(elections)
 	w.writeSentenceAskingForAwards()
-	for i, t := range elections {
+	for i, e := range elections {
 		var names []string
-		for _, c := range w.M.Winners(t) {
+		for _, c := range w.M.Winners(e) {
 			names = append(names, w.CandidateWithOffice(c).String())
 		}
-		w.WriteParagraphf("%d. %s", i+1, prose.UpperFirst(w.awardRequestLine(t)))
+		w.WriteParagraphf("%d. %s", i+1, prose.UpperFirst(w.awardRequestLine(e)))
 		w.WriteList(names)
-		w.WriteParagraph(w.votes.QuorumRemark(w.M.Wins(t)...))
+		w.WriteParagraph(w.votes.QuorumRemark(w.M.Wins(e)...))
 	}
 	w.writeAwardMotions()
 	w.writeSeatsReferredToCouncil()
@@ -122,25 +122,25 @@ func (w *Writer) writeSentenceAskingForAwards() {
 }
 
 // awardRequestLine returns the line in which the award proposal document
-// requests the award t. The line normally asks the document's recipient to
+// requests the award e. The line normally asks the document's recipient to
 // grant the award. For a State award, it asks them to forward the request to a
 // higher authority.
-func (w *Writer) awardRequestLine(t *meeting.Election) string {
-	grantor, award := w.higherAwardingAuthority(t), t.OnPaper()
-	winners := meeting.Names(w.M.Winners(t))
-	count, noun := w.FormatCount(len(winners)), w.terms.WinnersNoun(w.M.LastRound(t), winners)
+func (w *Writer) awardRequestLine(e *meeting.Election) string {
+	grantor, award := w.higherAwardingAuthority(e), e.OnPaper()
+	winners := meeting.Names(w.M.Winners(e))
+	count, noun := w.FormatCount(len(winners)), w.terms.WinnersNoun(w.M.LastRound(e), winners)
 	switch {
-	case w.asksAddressee(t): // the introduction names the grantor
+	case w.asksAddressee(e): // the introduction names the grantor
 		return w.Phrase("proposal.title", "danh hiệu", w.AwardAsObject("proposal.title", award),
 			"số", count, "loại", noun)
-	case t.VerbForAwardResult() != "" && w.IsVietnamese():
-		request := w.terms.VietnameseAwardRecommendationPhrase(w.M.LastRound(t), winners)
-		if namesGrantor(t) { // without its first words, the request would read as a fact
+	case e.VerbForAwardResult() != "" && w.IsVietnamese():
+		request := w.terms.VietnameseAwardRecommendationPhrase(w.M.LastRound(e), winners)
+		if namesGrantor(e) { // without its first words, the request would read as a fact
 			return prose.UpperFirst(request) + ":"
 		}
 		return prose.UpperFirst(prose.WithoutRepeat("kính đề nghị", request)) + ":" // the introduction has these words
-	case t.VerbForAwardResult() != "":
-		return w.Localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.VerbForAwardResult())
+	case e.VerbForAwardResult() != "":
+		return w.Localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, e.VerbForAwardResult())
 	case grantor == "":
 		return w.Phrase("proposal.title", "danh hiệu", w.AwardAsObject("proposal.title", award),
 			"số", count, "loại", noun)
@@ -149,9 +149,9 @@ func (w *Writer) awardRequestLine(t *meeting.Election) string {
 	return w.Phrase(key, "cấp trên", grantor, "danh hiệu", w.AwardAsObject(key, award), "số", count, "loại", noun)
 }
 
-// grantorInVerb returns the name in a verb such as "đề nghị Bộ trưởng tặng", or "" if the verb of t has none.
-func grantorInVerb(t *meeting.Election) string {
-	request, isRequest := strings.CutPrefix(t.VerbForAwardResult(), "đề nghị ")
+// grantorInVerb returns the name in a verb such as "đề nghị Bộ trưởng tặng", or "" if the verb of e has none.
+func grantorInVerb(e *meeting.Election) string {
+	request, isRequest := strings.CutPrefix(e.VerbForAwardResult(), "đề nghị ")
 	grantor, _, gives := strings.Cut(request, " tặng")
 	if !isRequest || !gives || !name.IsCapitalised(grantor) {
 		return ""
@@ -159,22 +159,22 @@ func grantorInVerb(t *meeting.Election) string {
 	return grantor
 }
 
-// namesGrantor reports whether the verb of the award t has a name.
-func namesGrantor(t *meeting.Election) bool { return grantorInVerb(t) != "" }
+// namesGrantor reports whether the verb of the award e has a name.
+func namesGrantor(e *meeting.Election) bool { return grantorInVerb(e) != "" }
 
-// asksAddressee reports whether the verb of the award t names the recipient of the proposal.
-func (w *Writer) asksAddressee(t *meeting.Election) bool {
-	return namesGrantor(t) && strings.HasPrefix(w.proposalAddressee(), grantorInVerb(t))
+// asksAddressee reports whether the verb of the award e names the recipient of the proposal.
+func (w *Writer) asksAddressee(e *meeting.Election) bool {
+	return namesGrantor(e) && strings.HasPrefix(w.proposalAddressee(), grantorInVerb(e))
 }
 
 // higherAwardingAuthority returns the higher authority that must grant the
-// award t, such as the Prime Minister. The meeting sends its award proposal to
+// award e, such as the Prime Minister. The meeting sends its award proposal to
 // an addressee, who forwards it to this authority. The result is "" if the
 // addressee can grant the award. Requests for the President's awards go through
 // the Prime Minister.
-func (w *Writer) higherAwardingAuthority(t *meeting.Election) string {
+func (w *Writer) higherAwardingAuthority(e *meeting.Election) string {
 	primeMinister := w.ChooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
-	switch t.GrantedBy() {
+	switch e.GrantedBy() {
 	case meeting.ByPresident:
 		return primeMinister + w.ChooseByLanguage(" để trình Chủ tịch nước", " and the President")
 	case meeting.ByPrimeMinister:

@@ -74,22 +74,22 @@ func (w *Writer) describeIneligibility(f meeting.Funnel) string {
 	return prose.JoinSemicolons(parts)
 }
 
-// WriteRegistrationTotals writes how many registered for t, how many were
+// WriteRegistrationTotals writes how many registered for e, how many were
 // ineligible and why, and how many remain.
-func (w *Writer) WriteRegistrationTotals(t *meeting.Election) {
-	f := w.M.Funnel(t.ID)
+func (w *Writer) WriteRegistrationTotals(e *meeting.Election) {
+	f := w.M.Funnel(e.ID)
 	if f.Registered == 0 {
 		return
 	}
 	var registrants []meeting.Candidate
-	for _, r := range w.M.Registrations(t.ID) {
+	for _, r := range w.M.Registrations(e.ID) {
 		c := meeting.Candidate{Name: r.Name}
 		if r.Name == "" { // a named registrant only belongs to the member
 			c.Unit = r.Unit
 		}
 		registrants = append(registrants, c)
 	}
-	award, noun := t.OnPaper(), w.terms.ChooseCandidateNoun(t, registrants...)
+	award, noun := e.OnPaper(), w.terms.ChooseCandidateNoun(e, registrants...)
 	if f.Struck == 0 {
 		w.WritePhrase("minutes.registered", "danh hiệu", award, "số", w.FormatCount(f.Registered), "loại", noun)
 		return
@@ -104,8 +104,8 @@ func (w *Writer) WriteRegistrationTotals(t *meeting.Election) {
 // together, if more than one has registrations.
 func (w *Writer) WriteOverallRegistrationTotals() {
 	titles := 0
-	for _, t := range w.M.Elections {
-		if w.M.Funnel(t.ID).Registered > 0 {
+	for _, e := range w.M.Elections {
+		if w.M.Funnel(e.ID).Registered > 0 {
 			titles++
 		}
 	}

@@ -94,9 +94,9 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 	m = m.Public()
 	w := newWriter(m)
 	var out []Proposed
-	for _, t := range proposedAwards(m) {
+	for _, e := range proposedAwards(m) {
 		rank, last, round := 0, -1, (*meeting.Round)(nil)
-		for i, x := range m.Wins(t) {
+		for i, x := range m.Wins(e) {
 			n := votes.KnownResult(m, x.Round, x.Result)
 			if n.Agree != last || x.Settled || x.Round != round || x.Round.IsCountedInStages() {
 				rank, last, round = i+1, n.Agree, x.Round
@@ -115,7 +115,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 				Meeting:  id,
 				Year:     m.Info.Year,
 				Body:     name.Normalize(m.Info.KnownOrganisation()),
-				Award:    name.Normalize(t.OnPaper()),
+				Award:    name.Normalize(e.OnPaper()),
 				Name:     x.Name,
 				Rank:     rank,
 				Votes:    n.Agree,

@@ -30,14 +30,14 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 		w.CentredColumn(lang.Text{"Thời hạn", "Due"}, 6),
 		w.CentredColumn(lang.Text{"Trạng thái", "State"}, 6),
 	)
-	for _, d := range actions {
-		prose.AddNumberedRow(&t, w.actionTextForTable(d), w.describeWhoAssignedAction(d),
-			w.actionOwnerAndAssistant(d), w.formatDeadline(d.Due), prose.UpperFirst(w.Localise(actionStatus(d))))
+	for _, a := range actions {
+		prose.AddNumberedRow(&t, w.actionTextForTable(a), w.describeWhoAssignedAction(a),
+			w.actionOwnerAndAssistant(a), w.formatDeadline(a.Due), prose.UpperFirst(w.Localise(actionStatus(a))))
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
 
 	d := w.NewDocument(w.Phrase("names.follow-ups"))
-	hasPledge := slices.ContainsFunc(actions, func(d *meeting.Action) bool { return d.Pledge })
+	hasPledge := slices.ContainsFunc(actions, func(a *meeting.Action) bool { return a.Pledge })
 	if !hasPledge && !w.HasCustomPhrase("names.follow-ups") {
 		d.Heading = strings.TrimSuffix(d.Heading, ", GIAO ƯỚC")
 	}
@@ -51,39 +51,40 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 	return []document.Document{d}
 }
 
-// actionTextForTable returns the text of the action d for a table cell.
-func (w *writer) actionTextForTable(d *meeting.Action) string {
-	return w.UpperFirstUnlessName(prose.AsClause(prose.WithoutMarkup(name.NormalizeText(d.Text))), d.Owner, d.With)
+// actionTextForTable returns the text of the action for a table cell.
+func (w *writer) actionTextForTable(action *meeting.Action) string {
+	clause := prose.AsClause(prose.WithoutMarkup(name.NormalizeText(action.Text)))
+	return w.UpperFirstUnlessName(clause, action.Owner, action.With)
 }
 
-// actionOwnerAndAssistant names who is responsible for the action d, and who
+// actionOwnerAndAssistant names who is responsible for the action, and who
 // assists, for a table cell.
-func (w *writer) actionOwnerAndAssistant(d *meeting.Action) string {
-	who, with := w.AsListedName(name.Normalize(d.Owner)), w.AsListedName(name.Normalize(d.With))
+func (w *writer) actionOwnerAndAssistant(action *meeting.Action) string {
+	who, with := w.AsListedName(name.Normalize(action.Owner)), w.AsListedName(name.Normalize(action.With))
 	if with != "" {
 		who = strings.Trim(w.Localise(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, who, with), "; ,")
 	}
-	return w.UpperFirstUnlessName(who, d.Owner)
+	return w.UpperFirstUnlessName(who, action.Owner)
 }
 
-// describeWhoAssignedAction names who assigned the action d and, if it is from an earlier
+// describeWhoAssignedAction names who assigned the action and, if it is from an earlier
 // meeting, that meeting.
-func (w *writer) describeWhoAssignedAction(d *meeting.Action) string {
+func (w *writer) describeWhoAssignedAction(action *meeting.Action) string {
 	var parts []string
-	if by := w.AsListedName(name.Normalize(w.M.AssignerOf(d))); by != "" {
+	if by := w.AsListedName(name.Normalize(w.M.AssignerOf(action))); by != "" {
 		parts = append(parts, by)
 	}
 	switch {
-	case d.Pledge && d.Origin == "":
+	case action.Pledge && action.Origin == "":
 		year := w.M.Info.YearName(w.M.Info.Year + 1)
 		parts = append(parts, w.Localise(lang.Text{"giao ước thi đua năm %s", "pledge for %s"}, year))
-	case d.Pledge:
+	case action.Pledge:
 		parts = append(parts, w.Localise(lang.Text{"giao ước thi đua", "pledge"}))
 	}
-	if origin := prose.AsClause(name.Normalize(d.Origin)); origin != "" {
+	if origin := prose.AsClause(name.Normalize(action.Origin)); origin != "" {
 		parts = append(parts, origin)
 	}
-	return w.UpperFirstUnlessName(prose.JoinSemicolons(parts), d.By)
+	return w.UpperFirstUnlessName(prose.JoinSemicolons(parts), action.By)
 }
 
 // formatDeadline formats a YYYY-MM-DD deadline for a table cell. A deadline in
@@ -95,10 +96,10 @@ func (w *writer) formatDeadline(due string) string {
 	return w.FormatISODate(due, prose.AsClause(name.Normalize(due)))
 }
 
-// actionStatus returns the state of d. An action may be finished although nobody
+// actionStatus returns the state of action. An action may be finished although nobody
 // has ticked it.
-func actionStatus(d *meeting.Action) lang.Text {
-	if d.Done {
+func actionStatus(action *meeting.Action) lang.Text {
+	if action.Done {
 		return lang.Text{"đã thực hiện", "done"}
 	}
 	return lang.Text{"đang theo dõi", "open"}
@@ -113,8 +114,8 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	if w.itemAbout(meeting.Pledging) != item || noPledgeYet {
 		return
 	}
-	lines := w.actionSentences(slices.DeleteFunc(slices.Clone(w.M.Actions), func(d *meeting.Action) bool {
-		return !d.Pledge || d.Origin != ""
+	lines := w.actionSentences(slices.DeleteFunc(slices.Clone(w.M.Actions), func(a *meeting.Action) bool {
+		return !a.Pledge || a.Origin != ""
 	}))
 	if len(lines) > 0 {
 		w.WritePhrase("minutes.committed", "năm", w.M.Info.YearName(w.M.Info.Year+1))
@@ -126,25 +127,25 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 // same person form one list.
 func (w *writer) writeActions() {
 	var group []*meeting.Action
-	for _, d := range w.M.Actions {
-		if !d.Own() {
+	for _, a := range w.M.Actions {
+		if !a.Own() {
 			continue
 		}
-		if len(group) > 0 && group[0].By != d.By {
+		if len(group) > 0 && group[0].By != a.By {
 			w.writeActionGroup(group)
 			group = nil
 		}
-		group = append(group, d)
+		group = append(group, a)
 	}
 	w.writeActionGroup(group)
 }
 
 // minutesEntryForAction returns the entry of the minutes for the action
-// (assigned task) d. Adjacent actions
+// (assigned task) action. Adjacent actions
 // form one list, so setPrintedTextOfActions replaces the entry's blocks once
 // the order is known.
-func (w *writer) minutesEntryForAction(d *meeting.Action) Entry {
-	return w.newMinutesEntry(meeting.ActionKey(d.ID), entrySource{at: d.At, action: d}, func() {
-		w.writeActionGroup([]*meeting.Action{d})
+func (w *writer) minutesEntryForAction(action *meeting.Action) Entry {
+	return w.newMinutesEntry(meeting.ActionKey(action.ID), entrySource{at: action.At, action: action}, func() {
+		w.writeActionGroup([]*meeting.Action{action})
 	})
 }

@@ -11,16 +11,16 @@ import (
 // a noncharacter, which Unicode reserves for internal use.
 const asteriskStandIn = "\uFDD0"
 
-// writeActionKeepingAsterisksInNames calls write to print the assigned task d.
+// writeActionKeepingAsterisksInNames calls write to print the assigned task action.
 // It stops any asterisk in the task's owner, helpers or deadline from being
 // read as bold or italics. Those fields are plain text, but they are printed in
 // one sentence with the description, which is markup.
-func (w *writer) writeActionKeepingAsterisksInNames(d *meeting.Action, write func(*meeting.Action)) {
-	protected := *w.ActionWithHonorifics(d)
+func (w *writer) writeActionKeepingAsterisksInNames(action *meeting.Action, write func(*meeting.Action)) {
+	protected := *w.ActionWithHonorifics(action)
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
 		*field = hideAsterisksFromMarkup(*field)
 	}
-	w.writeThenUnescapeAsterisks(func() { w.WriteAndFormatEmphasis(d.Text, func() { write(&protected) }) })
+	w.writeThenUnescapeAsterisks(func() { w.WriteAndFormatEmphasis(action.Text, func() { write(&protected) }) })
 }
 
 // hideAsterisksFromMarkup replaces each asterisk in s with a placeholder

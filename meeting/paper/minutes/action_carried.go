@@ -23,11 +23,11 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 	add := func(key meeting.EntryKey, write func()) {
 		entries = append(entries, w.newMinutesEntry(key, entrySource{}, write))
 	}
-	origin, begun := func(d *meeting.Action) string { return d.Origin }, w.itemAbout(meeting.FollowUp)
+	origin, begun := func(a *meeting.Action) string { return a.Origin }, w.itemAbout(meeting.FollowUp)
 	groups := prose.GroupBy(w.M.Carried(), origin)
 
 	if item == "" && begun == "" && w.unbegunItemListingActions() == "" {
-		done := slices.DeleteFunc(w.M.Carried(), func(d *meeting.Action) bool { return !d.Done })
+		done := slices.DeleteFunc(w.M.Carried(), func(a *meeting.Action) bool { return !a.Done })
 		add(entrykey.Actions+"/earlier-done", func() { w.writeFinishedActions(prose.GroupBy(done, origin)) })
 		return withoutEmptyEntries(entries)
 	}
@@ -55,7 +55,7 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 // before it has begun, or "". Once a meeting with an agenda has closed, the list stays
 // only if the secretary wrote among it.
 func (w *writer) unbegunItemListingActions() meeting.ID {
-	isPlaced := func(d *meeting.Action) bool { return w.M.SectionOf(meeting.CarriedActionKey(d.ID)) != "" }
+	isPlaced := func(a *meeting.Action) bool { return w.M.SectionOf(meeting.CarriedActionKey(a.ID)) != "" }
 	isListed := w.M.HasOpenAgenda() || w.M.Phase() != meeting.Ended || slices.ContainsFunc(w.M.Actions, isPlaced)
 	at := slices.IndexFunc(w.M.Items, func(it *meeting.Item) bool { return it.Type == meeting.FollowUp && !it.Skipped })
 	if !isListed || at < 0 {
@@ -96,7 +96,7 @@ var earlierActionsCaption = lang.Text{"Nhiệm vụ đã giao tại %s:", "Actio
 // writeEarlierActionsIntro introduces one meeting's actions. An action without a tick may be finished
 // too, so they are counted only if all are ticked.
 func (w *writer) writeEarlierActionsIntro(group []*meeting.Action) {
-	if slices.ContainsFunc(group, func(d *meeting.Action) bool { return !d.Done }) {
+	if slices.ContainsFunc(group, func(a *meeting.Action) bool { return !a.Done }) {
 		w.WriteParagraph(w.Localise(earlierActionsCaption, w.originInSentence(group)))
 		return
 	}

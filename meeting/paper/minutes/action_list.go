@@ -28,11 +28,11 @@ type actionList struct {
 // have the same owner and deadline, these are stated only once.
 func (w *writer) newActionList(actions []*meeting.Action) actionList {
 	actions = withoutMentionedDetails(actions)
-	needsSentence := func(d *meeting.Action) bool {
-		return d.Owner != "" || d.With != "" || d.Due != "" || prose.IsMultiline(d.Text)
+	needsSentence := func(a *meeting.Action) bool {
+		return a.Owner != "" || a.With != "" || a.Due != "" || prose.IsMultiline(a.Text)
 	}
-	differs := func(d *meeting.Action) bool {
-		return d.Owner != actions[0].Owner || d.With != actions[0].With || d.Due != actions[0].Due
+	differs := func(a *meeting.Action) bool {
+		return a.Owner != actions[0].Owner || a.With != actions[0].With || a.Due != actions[0].Due
 	}
 	return actionList{
 		actions:  actions,
@@ -77,23 +77,23 @@ func (w *writer) writeAssigner(phrase func(key string, pairs ...any) string, typ
 // tasks have the same owner and deadline, the owner and deadline are written
 // only once, after the last task.
 func (w *writer) writeActionListItem(list actionList, i int) {
-	d, isLast, marker := list.actions[i], i == len(list.actions)-1, w.actionMarker(list, i)
-	w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Action) {
+	a, isLast, marker := list.actions[i], i == len(list.actions)-1, w.actionMarker(list, i)
+	w.writeActionKeepingAsterisksInNames(a, func(a *meeting.Action) {
 		if list.asTyped {
 			w.WriteBlocks(document.Item{
-				Runs: []document.Run{{Text: w.NormaliseProse(w.withDoneRemark(d.Text, d))}}, Marker: marker,
+				Runs: []document.Run{{Text: w.NormaliseProse(w.withDoneRemark(a.Text, a))}}, Marker: marker,
 			})
 			return
 		}
-		text := w.actionSentence(d, w.doneRemark(d))
+		text := w.actionSentence(a, w.doneRemark(a))
 		if list.oneOwner {
-			text = w.withDoneRemark(name.NormalizeText(d.Text), d)
+			text = w.withDoneRemark(name.NormalizeText(a.Text), a)
 		}
-		text = w.UpperFirstUnlessName(text, d.Owner, d.With)
+		text = w.UpperFirstUnlessName(text, a.Owner, a.With)
 		w.WriteMarkedListItem(marker, text, isLast || list.fullStops || marker != "")
 	})
 	if list.oneOwner && isLast {
-		w.WriteParagraph(w.ownerAndDeadlineSentence(d, lang.Text{"các nội dung trên", "these actions"}, ""))
+		w.WriteParagraph(w.ownerAndDeadlineSentence(a, lang.Text{"các nội dung trên", "these actions"}, ""))
 	}
 }
 

@@ -27,8 +27,8 @@ const (
 // actionsToList returns the actions that the meeting m assigned, apart from those
 // that are left out of the minutes.
 func (w *writer) actionsToList(m *meeting.Meeting) []*meeting.Action {
-	return slices.DeleteFunc(slices.Clone(m.Actions), func(d *meeting.Action) bool {
-		return d.Origin != "" || d.Pledge || w.M.Wording(w.keyOfEntryReportingAction(d)).Omit
+	return slices.DeleteFunc(slices.Clone(m.Actions), func(a *meeting.Action) bool {
+		return a.Origin != "" || a.Pledge || w.M.Wording(w.keyOfEntryReportingAction(a)).Omit
 	})
 }
 
@@ -42,18 +42,18 @@ func (w *writer) writeActionRecapList(actions []*meeting.Action) {
 }
 
 // keyOfEntryReportingAction returns the key of the passage in the minutes where the
-// task d is assigned. If the task comes from a decision, this is the passage
+// task action is assigned. If the task comes from a decision, this is the passage
 // about the decision. Otherwise it is the task's own passage.
-func (w *writer) keyOfEntryReportingAction(d *meeting.Action) meeting.EntryKey {
-	switch decision := w.M.Decision(d.Decision); {
+func (w *writer) keyOfEntryReportingAction(action *meeting.Action) meeting.EntryKey {
+	switch decision := w.M.Decision(action.Decision); {
 	case decision == nil:
-		return meeting.ActionKey(d.ID)
+		return meeting.ActionKey(action.ID)
 	case w.listsDecisionsAtEnd():
-		return meeting.DecisionListEntryKey(d.Decision)
+		return meeting.DecisionListEntryKey(action.Decision)
 	case decision.Round != "":
 		return meeting.VoteKey(decision.Round)
 	}
-	return meeting.DecisionKey(d.Decision)
+	return meeting.DecisionKey(action.Decision)
 }
 
 // tableOfActions returns a table of actions with their owners and deadlines. If
@@ -65,14 +65,14 @@ func (w *writer) tableOfActions(actions []*meeting.Action, withAssigner bool) do
 		w.CentredColumn(lang.Text{"Thời hạn", "Due"}, 8),
 		w.Column(lang.Text{"Người giao", "Assigned by"}, 10),
 	}}
-	for _, d := range actions {
+	for _, a := range actions {
 		assigner := ""
 		if withAssigner {
-			assigner = w.M.AssignerOf(d)
+			assigner = w.M.AssignerOf(a)
 		}
 		t.Rows = append(t.Rows, []string{
-			w.withDoneRemark(w.actionTextForTable(d), d),
-			w.actionOwnerAndAssistant(w.ActionWithHonorifics(d)), w.formatDeadline(d.Due), assigner,
+			w.withDoneRemark(w.actionTextForTable(a), a),
+			w.actionOwnerAndAssistant(w.ActionWithHonorifics(a)), w.formatDeadline(a.Due), assigner,
 		})
 	}
 	return t
@@ -122,7 +122,7 @@ func (w *writer) printAsTableOfActions(rows []*Entry) {
 	}
 	var actions []*meeting.Action
 	for _, e := range rows {
-		at := slices.IndexFunc(w.M.Actions, func(d *meeting.Action) bool { return d.ID == e.Key.ActionID() })
+		at := slices.IndexFunc(w.M.Actions, func(a *meeting.Action) bool { return a.ID == e.Key.ActionID() })
 		if at < 0 {
 			return
 		}

@@ -32,13 +32,13 @@ func TestActionSentence_SaysWhoDoesWhatByWhen(t *testing.T) {
 		},
 		{meeting.Vietnam, "Báo cáo phải đủ", "Sở A", "", "Quý I", "Sở A: Báo cáo phải đủ (thời hạn: Quý I)"},
 	} {
-		d := meeting.Action{
+		a := meeting.Action{
 			Text: c.text, Owner: c.owner, Due: c.due, With: c.with,
 		}
 		m := &meeting.Meeting{}
 		m.Info.Locale.Language = c.language
 		w := newWriter(m)
-		if got := w.actionSentence(&d, ""); got != c.want {
+		if got := w.actionSentence(&a, ""); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}
@@ -56,8 +56,8 @@ func TestActionSentence_AddressesListedOwner(t *testing.T) {
 		"TS. Lê An":     "TS. Lê An: Lập dự toán",
 		"Văn phòng":     "Văn phòng: Lập dự toán",
 	} {
-		d := &meeting.Action{Text: "Lập dự toán", Owner: owner}
-		if got := w.actionSentences([]*meeting.Action{d})[0]; got != want {
+		a := &meeting.Action{Text: "Lập dự toán", Owner: owner}
+		if got := w.actionSentences([]*meeting.Action{a})[0]; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -258,7 +258,7 @@ func (w *writer) gaveDirections(g meeting.Guest) bool {
 		p, ok := w.M.FindParticipantByName(typed)
 		return ok && p.Person == g.Person
 	}
-	assigned := func(d *meeting.Action) bool { return d.Own() && isGuest(d.By) }
+	assigned := func(a *meeting.Action) bool { return a.Own() && isGuest(a.By) }
 	spoke := func(s *meeting.Speech) bool {
 		isAddress := w.IsForGuestsDirections(w.M.Item(s.Item)) || w.M.GivesDirections(s)
 		return isAddress && s.WasMade() && isGuest(s.Speaker)

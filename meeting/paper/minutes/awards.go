@@ -82,15 +82,15 @@ func (w *writer) scoresSentence(n int) string {
 	).Replace(sentence)
 }
 
-// writeRegistrations writes how many registered for the award t. Unless the
+// writeRegistrations writes how many registered for the award e. Unless the
 // minutes are concise, it also lists those found ineligible, grouped by reason.
-func (w *writer) writeRegistrations(t *meeting.Election) {
-	w.awards.WriteRegistrationTotals(t)
+func (w *writer) writeRegistrations(e *meeting.Election) {
+	w.awards.WriteRegistrationTotals(e)
 	if w.concise {
 		return
 	}
 	var lines []string
-	for _, r := range w.M.Funnel(t.ID).Reasons {
+	for _, r := range w.M.Funnel(e.ID).Reasons {
 		var names []string
 		for _, x := range r.Struck {
 			names = append(names, w.M.RegisteredName(x))

@@ -71,9 +71,9 @@ func (w *writer) chairsInOrder(turns []meeting.Handover) []string {
 // list, which has no time either.
 func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Entry) {
 	var nominated []time.Time
-	for _, t := range w.M.Elections {
-		if i := slices.IndexFunc(t.ListChanges, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
-			nominated = append(nominated, t.ListChanges[i].At)
+	for _, e := range w.M.Elections {
+		if i := slices.IndexFunc(e.ListChanges, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
+			nominated = append(nominated, e.ListChanges[i].At)
 		}
 	}
 	for i, h := range w.M.Handovers {

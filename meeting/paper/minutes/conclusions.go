@@ -308,8 +308,8 @@ func (w *writer) writeConclusions(conclusions []conclusion, labels map[meeting.I
 // actionsFromConclusions returns the actions that carry out the numbered conclusions.
 func (w *writer) actionsFromConclusions(numbered []conclusion) (actions []meeting.Action) {
 	for _, c := range numbered {
-		if t := w.M.Task(c.ID); t != nil {
-			actions = append(actions, *t)
+		if a := w.M.Task(c.ID); a != nil {
+			actions = append(actions, *a)
 			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(c.number)
 		}
 	}
@@ -319,16 +319,16 @@ func (w *writer) actionsFromConclusions(numbered []conclusion) (actions []meetin
 // writeInstructions writes each instruction from the chair that has no owner or deadline as a further
 // conclusion, with the numbers after last. It returns the actions that remain to be listed.
 func (w *writer) writeInstructions(last int) (actions []meeting.Action) {
-	for _, d := range w.M.Actions {
+	for _, a := range w.M.Actions {
 		switch {
-		case !d.Own(), w.isGivenInFullByDirections(d):
-		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
+		case !a.Own(), w.isGivenInFullByDirections(a):
+		case a.Owner+a.With+a.Due+w.assignerRemark(*a) == "":
 			last++
-			w.writeNumberedDecisionText(strconv.Itoa(last)+". ", w.votes.TypedDecisionText(d.Text),
-				prose.IsMultiline(d.Text))
+			w.writeNumberedDecisionText(strconv.Itoa(last)+". ", w.votes.TypedDecisionText(a.Text),
+				prose.IsMultiline(a.Text))
 		default:
-			actions = append(actions, *d)
-			actions[len(actions)-1].By = w.M.AssignerOf(d)
+			actions = append(actions, *a)
+			actions[len(actions)-1].By = w.M.AssignerOf(a)
 		}
 	}
 	return actions
@@ -404,7 +404,7 @@ func (w *writer) holdsChairsRemarks(it *meeting.Item) bool {
 // remarks differ, or if the table of actions also has rows from earlier
 // meetings.
 func (w *writer) commonAssignerRemark(actions []meeting.Action) string {
-	differs := func(t meeting.Action) bool { return t.By != actions[0].By }
+	differs := func(a meeting.Action) bool { return a.By != actions[0].By }
 	if len(actions) < 2 || len(w.M.Carried()) > 0 || slices.ContainsFunc(actions, differs) {
 		return ""
 	}
@@ -423,26 +423,26 @@ func (w *writer) assignmentsTable(actions []meeting.Action) document.Table {
 		document.Column{Title: "Ghi chú", Width: 9},
 	)
 
-	addRow := func(d meeting.Action, remark string) {
-		prose.AddNumberedRow(&t, w.actionTextForTable(&d), w.namesInNotice(d.Owner), w.namesInNotice(d.With),
-			w.formatDeadline(d.Due), remark)
+	addRow := func(a meeting.Action, remark string) {
+		prose.AddNumberedRow(&t, w.actionTextForTable(&a), w.namesInNotice(a.Owner), w.namesInNotice(a.With),
+			w.formatDeadline(a.Due), remark)
 	}
-	for _, d := range actions {
-		addRow(d, w.assignerRemark(d))
+	for _, a := range actions {
+		addRow(a, w.assignerRemark(a))
 	}
 
 	if carried := w.M.Carried(); len(carried) > 0 {
 		previousDue := map[meeting.ID]string{}
-		for _, d := range w.M.Prepared().Carried() {
-			previousDue[d.ID] = d.Due
+		for _, a := range w.M.Prepared().Carried() {
+			previousDue[a.ID] = a.Due
 		}
-		for _, d := range carried {
-			switch due, known := previousDue[d.ID]; {
-			case d.Done:
-			case known && due != d.Due:
-				addRow(*d, "Thời hạn mới; hạn cũ: "+cmp.Or(w.formatDeadline(due), "chưa có"))
+		for _, a := range carried {
+			switch due, known := previousDue[a.ID]; {
+			case a.Done:
+			case known && due != a.Due:
+				addRow(*a, "Thời hạn mới; hạn cũ: "+cmp.Or(w.formatDeadline(due), "chưa có"))
 			case w.MeetingType.IsStaffMeeting:
-				addRow(*d, "Đã giao tại "+w.MeetingName(d.Origin))
+				addRow(*a, "Đã giao tại "+w.MeetingName(a.Origin))
 			}
 		}
 	}
@@ -462,13 +462,13 @@ func withDittoRemarks(t document.Table) document.Table {
 	return t
 }
 
-// assignerRemark returns the Vietnamese remark "assigned by …" for d. It
+// assignerRemark returns the Vietnamese remark "assigned by …" for action. It
 // returns "" if the chair or nobody assigned it.
-func (w *writer) assignerRemark(d meeting.Action) string {
-	by := w.namesInNotice(d.By)
+func (w *writer) assignerRemark(action meeting.Action) string {
+	by := w.namesInNotice(action.By)
 	isAssigner := func(o meeting.Officer) bool {
 		named := o.Person.Name != "" && name.Equal(by, w.namesInNotice(o.Person.Name))
-		return named || name.Equal(by, o.Person.Office) || name.Equal(d.By, w.PersonForDocument(o.Person).String())
+		return named || name.Equal(by, o.Person.Office) || name.Equal(action.By, w.PersonForDocument(o.Person).String())
 	}
 	if by == "" || slices.ContainsFunc(w.M.With(meeting.Chair), isAssigner) {
 		return ""

@@ -101,11 +101,11 @@ var numberedClausePattern = lazy.Regexp(`(?m)^(\d+\. )`)
 // decision d. The result starts with a space, or is empty if nobody was
 // assigned.
 func (w *writer) decisionActionSentence(d *meeting.Decision) string {
-	t := w.M.Task(d.ID)
-	if t == nil {
+	a := w.M.Task(d.ID)
+	if a == nil {
 		return ""
 	}
-	assignment := w.ownerAndDeadlineSentence(t, lang.Text{"nội dung này", "this decision"}, w.doneRemark(t))
+	assignment := w.ownerAndDeadlineSentence(a, lang.Text{"nội dung này", "this decision"}, w.doneRemark(a))
 	if assignment == "" {
 		return ""
 	}

@@ -79,10 +79,10 @@ func (w *writer) writeListedDecision(d *meeting.Decision) {
 		return
 	}
 
-	t := w.M.Election(r.Election)
-	result := prose.UpperFirst(w.votes.WinnersResultPhrase(r, meeting.Names(w.M.Winners(t))))
+	e := w.M.Election(r.Election)
+	result := prose.UpperFirst(w.votes.WinnersResultPhrase(r, meeting.Names(w.M.Winners(e))))
 	decision := number + result + " (theo bảng kết quả ở trên)."
-	w.WriteParagraph(prose.JoinSentences(decision, w.votes.QuorumRemark(w.M.Wins(t)...)))
+	w.WriteParagraph(prose.JoinSentences(decision, w.votes.QuorumRemark(w.M.Wins(e)...)))
 }
 
 // writeNumberedVote writes the vote r as a numbered item in the list of

@@ -129,22 +129,22 @@ func (w *writer) cutDirections(entries []Entry) (_ address, rest []Entry) {
 
 // speakerOfTypedEntry returns who gave the direction in the typed entry with the given key.
 func (w *writer) speakerOfTypedEntry(key meeting.EntryKey) string {
-	for _, d := range w.M.Actions {
-		if d.ID == key.ActionID() {
-			return w.M.AssignerOf(d)
+	for _, a := range w.M.Actions {
+		if a.ID == key.ActionID() {
+			return w.M.AssignerOf(a)
 		}
 	}
 	return w.M.SpeakerOfDirection(key)
 }
 
-// isGivenInFullByDirections reports whether writeDirections prints all that is known of the action d.
-func (w *writer) isGivenInFullByDirections(d *meeting.Action) bool {
-	key, item := meeting.ActionKey(d.ID), d.Item
+// isGivenInFullByDirections reports whether writeDirections prints all that is known of the action.
+func (w *writer) isGivenInFullByDirections(action *meeting.Action) bool {
+	key, item := meeting.ActionKey(action.ID), action.Item
 	if movedTo := w.M.SectionOf(key); movedTo != "" {
 		item = movedTo.AgendaItemID()
 	}
-	hasOwnerApart, hasDueApart := d.Owner != "" && !d.Mentions.Owner, d.Due != "" && !d.Mentions.Due
-	hasDetailsApart := w.isTypedLine(key) && (hasOwnerApart || hasDueApart || d.With != "")
+	hasOwnerApart, hasDueApart := action.Owner != "" && !action.Mentions.Owner, action.Due != "" && !action.Mentions.Due
+	hasDetailsApart := w.isTypedLine(key) && (hasOwnerApart || hasDueApart || action.With != "")
 	return w.M.TakesDirections(w.M.Item(item)) && !hasDetailsApart && (w.isTypedLine(key) || !w.listsDecisionsAtEnd())
 }
 

@@ -89,12 +89,12 @@ func (w *writer) namesOwner(text, owner string) bool {
 // dates that their own texts give.
 func withoutMentionedDetails(actions []*meeting.Action) []*meeting.Action {
 	actions = slices.Clone(actions)
-	for i, d := range actions {
-		actions[i] = new(*d)
-		if d.Mentions.Owner {
+	for i, a := range actions {
+		actions[i] = new(*a)
+		if a.Mentions.Owner {
 			actions[i].Owner = ""
 		}
-		if d.Mentions.Due {
+		if a.Mentions.Due {
 			actions[i].Due = ""
 		}
 	}

@@ -212,8 +212,8 @@ func (w *writer) isUnusedProposal(s Section) bool {
 	isTaken := (len(it.Spans) > 0 && !it.Written && !w.isPassedProposal(it)) || it.Reason != ""
 	isTaken = isTaken || it.Disposal != "" || w.lostItsElections(it)
 	hasNominees := w.M.ItemHas(it, meeting.Balloting) &&
-		slices.ContainsFunc(w.M.Elections, func(t *meeting.Election) bool {
-			return len(t.Nominees) > 0 && (!w.M.StoresPlan() || w.M.ItemForElection(t.ID) == it.ID)
+		slices.ContainsFunc(w.M.Elections, func(e *meeting.Election) bool {
+			return len(e.Nominees) > 0 && (!w.M.StoresPlan() || w.M.ItemForElection(e.ID) == it.ID)
 		})
 	hasBusiness := len(it.Submissions) > 0 || hasNominees
 	return !isTaken && !hasBusiness && !s.needsHeading() && !s.hasSecretaryEdits()
@@ -299,7 +299,7 @@ func (w *writer) wasDoneUnderAnotherItem(itemType meeting.ItemType) bool {
 		if w.listsDecisionsAtEnd() && len(w.M.Decisions) > 0 {
 			return true
 		}
-		return slices.ContainsFunc(w.M.Actions, func(d *meeting.Action) bool { return d.Own() })
+		return slices.ContainsFunc(w.M.Actions, func(a *meeting.Action) bool { return a.Own() })
 	case meeting.Pledging:
 		return w.M.Signed() > 0
 	case meeting.NewHeads:

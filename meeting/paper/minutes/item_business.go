@@ -162,9 +162,9 @@ func (w *writer) minutesEntryForVote(r *meeting.Round, place placement) Entry {
 // minutesEntriesForActions returns a passage of the minutes for each task
 // assigned under an agenda item.
 func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
-	for _, d := range w.M.Actions {
-		if d.Own() && d.Item == item && !w.isTypedLine(meeting.ActionKey(d.ID)) {
-			entries = append(entries, w.minutesEntryForAction(d))
+	for _, a := range w.M.Actions {
+		if a.Own() && a.Item == item && !w.isTypedLine(meeting.ActionKey(a.ID)) {
+			entries = append(entries, w.minutesEntryForAction(a))
 		}
 	}
 	return entries

@@ -9,14 +9,14 @@ import (
 
 // Business is printed in the order in which it happened.
 
-// nominationTime returns when an agenda item took up the nominations for t. It returns
+// nominationTime returns when an agenda item took up the nominations for e. It returns
 // the zero time if they belong at the start of the item.
-func (w *writer) nominationTime(t *meeting.Election, item meeting.ID) time.Time {
-	first := slices.IndexFunc(t.ListChanges, func(c meeting.ListChange) bool { return c.Item == item })
+func (w *writer) nominationTime(e *meeting.Election, item meeting.ID) time.Time {
+	first := slices.IndexFunc(e.ListChanges, func(c meeting.ListChange) bool { return c.Item == item })
 	if first < 0 {
 		return time.Time{}
 	}
-	return t.ListChanges[first].At
+	return e.ListChanges[first].At
 }
 
 // electionTime returns the time by which the election or award r is sorted: when it opened,

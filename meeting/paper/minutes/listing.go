@@ -175,8 +175,8 @@ func (w *writer) hideActionsListedInTable(sections []Section) {
 		return
 	}
 	inTable := map[meeting.ID]bool{}
-	for _, d := range w.actionsToList(w.Public()) {
-		inTable[d.ID] = true
+	for _, a := range w.actionsToList(w.Public()) {
+		inTable[a.ID] = true
 	}
 	for _, s := range sections {
 		for i := range s.Entries {

@@ -119,9 +119,9 @@ func (w *writer) decisionsSection() Section {
 	if w.hasDecisionList() {
 		entries = append(entries, w.minutesEntriesForDecisionList()...)
 	}
-	for _, d := range w.M.Actions {
-		if gathered && d.Own() {
-			entries = append(entries, w.minutesEntryForAction(d))
+	for _, a := range w.M.Actions {
+		if gathered && a.Own() {
+			entries = append(entries, w.minutesEntryForAction(a))
 		}
 	}
 	return Section{ID: meeting.DecisionsSection, Entries: entries}

@@ -44,11 +44,11 @@ func News(m *meeting.Meeting) []document.Document {
 	}
 
 	w.writeReportsInNews()
-	for _, t := range m.Elections {
-		names := meeting.Names(m.Winners(t))
+	for _, e := range m.Elections {
+		names := meeting.Names(m.Winners(e))
 		if len(names) > 0 {
-			winners := w.votes.WinnersSentenceInNews(m.LastRound(t), names)
-			w.WriteParagraph(prose.JoinSentences(winners, w.votes.QuorumRemark(m.Wins(t)...)))
+			winners := w.votes.WinnersSentenceInNews(m.LastRound(e), names)
+			w.WriteParagraph(prose.JoinSentences(winners, w.votes.QuorumRemark(m.Wins(e)...)))
 		}
 	}
 	w.writeDecisionsInNews()

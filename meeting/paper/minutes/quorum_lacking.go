@@ -33,8 +33,8 @@ func (w *writer) isEmptyForLackOfQuorum(it *meeting.Item) bool {
 
 // needsDecision reports whether an item is for the last minutes, or still has a motion or an election to hold.
 func (w *writer) needsDecision(it *meeting.Item) bool {
-	awaitsVote := func(t *meeting.Election) bool {
-		return w.M.LastRound(t) == nil && !w.M.IsPostponed(t) && w.M.ItemForElection(t.ID) == it.ID
+	awaitsVote := func(e *meeting.Election) bool {
+		return w.M.LastRound(e) == nil && !w.M.IsPostponed(e) && w.M.ItemForElection(e.ID) == it.ID
 	}
 	return it.Type == meeting.LastTime || w.M.Proposed(it) != "" || slices.ContainsFunc(w.M.Elections, awaitsVote)
 }

@@ -120,32 +120,32 @@ func (w *writer) writeRecordedClauses() {
 		}
 	}
 
-	for _, t := range m.Elections {
+	for _, e := range m.Elections {
 		var names []string
-		for _, win := range m.Wins(t) {
+		for _, win := range m.Wins(e) {
 			names = append(names, w.CandidateWithOffice(win.Candidate).String())
 		}
 		if len(names) > 0 {
 			w.WriteParagraphf("%s%s:", nextNumber(),
-				prose.UpperFirst(w.votes.WinnersResultPhrase(m.LastRound(t), names)))
+				prose.UpperFirst(w.votes.WinnersResultPhrase(m.LastRound(e), names)))
 			w.WriteList(names)
-			w.WriteParagraph(w.votes.QuorumRemark(m.Wins(t)...))
-			if left := t.Rule.Quota - len(names); left > 0 {
-				w.WritePhrase("votes.seats-left", "số chỗ", w.terms.FormatSeats(m.LastRound(t), left))
+			w.WriteParagraph(w.votes.QuorumRemark(m.Wins(e)...))
+			if left := e.Rule.Quota - len(names); left > 0 {
+				w.WritePhrase("votes.seats-left", "số chỗ", w.terms.FormatSeats(m.LastRound(e), left))
 			}
 		}
 	}
 
-	actions := slices.DeleteFunc(slices.Clone(m.Actions), func(d *meeting.Action) bool {
-		return !w.isAssignedByCongress(d)
+	actions := slices.DeleteFunc(slices.Clone(m.Actions), func(a *meeting.Action) bool {
+		return !w.isAssignedByCongress(a)
 	})
-	for _, d := range withoutMentionedDetails(actions) {
-		w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Action) {
-			text := w.actionSentence(d, "")
+	for _, a := range withoutMentionedDetails(actions) {
+		w.writeActionKeepingAsterisksInNames(a, func(a *meeting.Action) {
+			text := w.actionSentence(a, "")
 			if prose.IsMultiline(text) {
 				text = prose.ReplacePastedBullets(text)
 			} else {
-				text = prose.PunctuateTypedListItem(w.UpperFirstUnlessName(text, d.Owner, d.With))
+				text = prose.PunctuateTypedListItem(w.UpperFirstUnlessName(text, a.Owner, a.With))
 			}
 			w.writeNumberedDecisionText(nextNumber(), text, prose.IsMultiline(text))
 		})
@@ -197,17 +197,17 @@ func (w *writer) congressLetterheadName() string {
 	return w.CongressLetterheadName()
 }
 
-// isAssignedByCongress reports whether the congress itself assigned the action
-// d. It is false for an action from a senior guest, who speaks under a separate
+// isAssignedByCongress reports whether the congress itself assigned action.
+// It is false for an action from a senior guest, who speaks under a separate
 // agenda item.
-func (w *writer) isAssignedByCongress(d *meeting.Action) bool {
-	it := w.M.Item(d.Item)
+func (w *writer) isAssignedByCongress(action *meeting.Action) bool {
+	it := w.M.Item(action.Item)
 	fromSuperior := it != nil && it.Type == meeting.Directing
-	if !w.MeetingType.IsCongress || !d.Own() || fromSuperior {
+	if !w.MeetingType.IsCongress || !action.Own() || fromSuperior {
 		return false
 	}
 
 	ownNames := []string{"Đại hội", "Đoàn Chủ tịch", w.resolvingBody()}
-	isAssigner := func(own string) bool { return name.Equal(d.By, own) }
-	return w.assignerRemark(*d) == "" || slices.ContainsFunc(ownNames, isAssigner)
+	isAssigner := func(own string) bool { return name.Equal(action.By, own) }
+	return w.assignerRemark(*action) == "" || slices.ContainsFunc(ownNames, isAssigner)
 }

@@ -33,8 +33,8 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 func (w *writer) speechOnlyRepeatsAssignedTasks(s *meeting.Speech) bool {
 	addsNothing := prose.AsClause(s.Note) == "" && prose.AsClause(s.Topic) == "" && !w.introducesTypedDirections(s)
 	return w.concise && addsNothing && !w.listsDecisionsAtEnd() &&
-		slices.ContainsFunc(w.M.Actions, func(d *meeting.Action) bool {
-			return d.Own() && d.Item == s.Item && name.Equal(d.By, s.Speaker)
+		slices.ContainsFunc(w.M.Actions, func(a *meeting.Action) bool {
+			return a.Own() && a.Item == s.Item && name.Equal(a.By, s.Speaker)
 		})
 }
 

@@ -152,8 +152,8 @@ func (e *Entry) wasRewordedBeforeMinutesStyleChanged() bool {
 // result must have been entered without vote counts. The agenda must also have
 // sub-items or custom labels, or be unnumbered.
 func (w *writer) usesShortMinutes() bool {
-	needsLongMinutes := func(t *meeting.Election) bool {
-		last := w.M.LastRound(t)
+	needsLongMinutes := func(e *meeting.Election) bool {
+		last := w.M.LastRound(e)
 		return last == nil || last.Stated == nil || !w.M.HasCustomAgendaNumbering()
 	}
 	if !w.Settings.Persons || !w.IsVietnamese() || slices.ContainsFunc(w.M.Elections, needsLongMinutes) {

@@ -15,8 +15,8 @@ import (
 // nobody stood, if it is reported under the given agenda item. If item is "", it
 // returns those outside all agenda items.
 func (w *writer) minutesEntriesForVacancies(item meeting.ID) (entries []Entry) {
-	for _, t := range w.M.Elections {
-		v := w.M.Vacancy(t)
+	for _, e := range w.M.Elections {
+		v := w.M.Vacancy(e)
 		if v == nil {
 			continue
 		}
@@ -25,37 +25,37 @@ func (w *writer) minutesEntriesForVacancies(item meeting.ID) (entries []Entry) {
 			under = ""
 		}
 		if under == item {
-			entries = append(entries, w.newParagraphEntry(meeting.VacancyKey(t.ID), v.At, w.vacancySentence(t)))
+			entries = append(entries, w.newParagraphEntry(meeting.VacancyKey(e.ID), v.At, w.vacancySentence(e)))
 		}
 	}
 	return entries
 }
 
-// vacancySentence returns the sentence that says that nobody stood for t.
-func (w *writer) vacancySentence(t *meeting.Election) string {
+// vacancySentence returns the sentence that says that nobody stood for e.
+func (w *writer) vacancySentence(e *meeting.Election) string {
 	format := lang.Text{"%s: không có ai ứng cử.", "%s: nobody stood."}
-	switch hadNominees := len(t.Nominees) > 0; {
-	case t.IsChoice():
+	switch hadNominees := len(e.Nominees) > 0; {
+	case e.IsChoice():
 		format = lang.Text{"%s: không có phương án nào được đưa ra biểu quyết.", "%s: no option was put to the vote."}
-		if w.M.LastRound(t) != nil {
+		if w.M.LastRound(e) != nil {
 			format = lang.Text{"%s: không có phương án nào khác.", "%s: there were no other options."}
 		}
-	case t.Office == meeting.Award && hadNominees:
+	case e.Office == meeting.Award && hadNominees:
 		format = lang.Text{"%s: không có đề cử nào khác.", "%s: there were no other nominations."}
-	case t.Office == meeting.Award:
+	case e.Office == meeting.Award:
 		format = lang.Text{"%s: không có đề cử nào.", "%s: there were no nominations."}
-	case w.M.LastRound(t) != nil:
+	case w.M.LastRound(e) != nil:
 		format = lang.Text{"%s: không có ai khác ứng cử.", "%s: nobody else stood."}
 	}
-	return w.Localise(format, t.OnPaper())
+	return w.Localise(format, e.OnPaper())
 }
 
 // minutesEntriesForPostponements returns a passage of the minutes for each postponement
 // of elections that is reported under an agenda item. If item is "", it returns those
 // outside all agenda items.
 func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entry) {
-	for _, t := range w.M.Elections {
-		p := t.Postponement
+	for _, election := range w.M.Elections {
+		p := election.Postponement
 		if p == nil || w.M.PostponedUnder(p) != item {
 			continue
 		}
@@ -71,11 +71,11 @@ func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entr
 func (w *writer) postponementSentences(p *meeting.Postponement) string {
 	var names []string
 	hasWinners, areChoices := false, true
-	for _, t := range w.M.Elections {
-		if t.Postponement != nil && t.Postponement.ID == p.ID {
-			names = append(names, t.OnPaper())
-			hasWinners = hasWinners || (w.M.IsPostponed(t) && len(w.M.Winners(t)) > 0)
-			areChoices = areChoices && t.IsChoice()
+	for _, e := range w.M.Elections {
+		if e.Postponement != nil && e.Postponement.ID == p.ID {
+			names = append(names, e.OnPaper())
+			hasWinners = hasWinners || (w.M.IsPostponed(e) && len(w.M.Winners(e)) > 0)
+			areChoices = areChoices && e.IsChoice()
 		}
 	}
 	var s string
@@ -117,9 +117,9 @@ func (w *writer) unfilledOffices() []*meeting.Election {
 	if w.M.Phase() != meeting.Ended || announced {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(w.M.Elections), func(t *meeting.Election) bool {
-		untouched := len(t.ListChanges) == 0 && len(w.M.Candidates(t)) == 0
-		return t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil
+	return slices.DeleteFunc(slices.Clone(w.M.Elections), func(e *meeting.Election) bool {
+		untouched := len(e.ListChanges) == 0 && len(w.M.Candidates(e)) == 0
+		return e.Office == meeting.Award || w.M.LastRound(e) != nil || untouched || w.M.Vacancy(e) != nil
 	})
 }
 
@@ -137,19 +137,19 @@ func (w *writer) unfilledOfficesKey(item meeting.ID) meeting.EntryKey {
 // that have none.
 func (w *writer) writeUnfilledOffices(item meeting.ID) {
 	var offices []string
-	for _, t := range w.unfilledOffices() {
-		if item != w.itemAboutElection(meeting.Balloting, t) {
+	for _, e := range w.unfilledOffices() {
+		if item != w.itemAboutElection(meeting.Balloting, e) {
 			continue
 		}
 		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}
 		switch {
-		case len(w.M.Candidates(t)) > 0:
-		case slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.TookOtherPost }):
+		case len(w.M.Candidates(e)) > 0:
+		case slices.ContainsFunc(e.Nominees, func(n *meeting.Nominee) bool { return n.TookOtherPost }):
 			format = lang.Text{"%s (người được đề cử đã nhận chức danh khác)", "%s (those nominated took other posts)"}
 		default:
 			format = lang.Text{"%s (không có ứng cử viên)", "%s (nobody stood)"}
 		}
-		offices = append(offices, w.Localise(format, prose.TrimElectionVerb(true, t.OnPaper())))
+		offices = append(offices, w.Localise(format, prose.TrimElectionVerb(true, e.OnPaper())))
 	}
 	if len(offices) > 0 {
 		w.WriteParagraph(w.Localise(lang.Text{"Chức danh còn khuyết: %s.", "Not filled: %s."}, w.JoinNames(offices)))

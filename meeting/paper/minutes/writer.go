@@ -102,9 +102,9 @@ func (w *writer) itemAbout(itemType meeting.ItemType) meeting.ID {
 }
 
 // itemAboutElection is like itemAbout for [meeting.Meeting.ItemAboutElection].
-func (w *writer) itemAboutElection(itemType meeting.ItemType, t *meeting.Election) meeting.ID {
+func (w *writer) itemAboutElection(itemType meeting.ItemType, e *meeting.Election) meeting.ID {
 	if w.itemAbout(itemType) == "" {
 		return ""
 	}
-	return w.M.ItemAboutElection(itemType, t)
+	return w.M.ItemAboutElection(itemType, e)
 }

@@ -125,7 +125,7 @@ func (w *writer) holdsOnlyOpenVotes(it *meeting.Item) bool {
 		if p.Item != it.ID || p.Type != meeting.Balloting {
 			continue
 		}
-		if t := w.M.Election(p.Election); t == nil || w.methodOf(t).Secret() { // an offer has no method yet
+		if e := w.M.Election(p.Election); e == nil || w.methodOf(e).Secret() { // an offer has no method yet
 			return false
 		}
 		found = true
@@ -133,12 +133,12 @@ func (w *writer) holdsOnlyOpenVotes(it *meeting.Item) bool {
 	return found
 }
 
-// methodOf returns the method of the latest vote on t, or else the one that is planned.
-func (w *writer) methodOf(t *meeting.Election) meeting.Method {
-	if last := w.M.LastRound(t); last != nil {
+// methodOf returns the method of the latest vote on e, or else the one that is planned.
+func (w *writer) methodOf(e *meeting.Election) meeting.Method {
+	if last := w.M.LastRound(e); last != nil {
 		return last.Method
 	}
-	return t.Rule.Method
+	return e.Rule.Method
 }
 
 // indexOfWelcome returns the index of the agenda item in which the chair welcomes the attendees, or -1

@@ -151,57 +151,57 @@ func (w *writer) electionsUnder(it *meeting.Item) (elections []*meeting.Election
 
 // writeCallsForNominations opens and closes each list that is not drawn from another vote.
 func (w *writer) writeCallsForNominations(elections ...*meeting.Election) {
-	for _, t := range elections {
-		if t.From != "" {
+	for _, e := range elections {
+		if e.From != "" {
 			continue
 		}
-		if t.IsChoice() {
+		if e.IsChoice() {
 			w.writeLine(lang.Text{"Mời Thư ký đọc các phương án để %s.", "The Secretary will read the options for %s."},
-				w.contestName(t))
+				w.contestName(e))
 			continue
 		}
 
 		seats := ""
-		if t.Rule.Quota > 0 {
-			seats = w.Localise(lang.Text{", chọn tối đa %s", ", with %s seat(s)"}, w.FormatCount(t.Rule.Quota))
+		if e.Rule.Quota > 0 {
+			seats = w.Localise(lang.Text{", chọn tối đa %s", ", with %s seat(s)"}, w.FormatCount(e.Rule.Quota))
 		}
 		w.WriteParagraph(w.ForDecidingBody().Localise(lang.Text{
 			"Hội nghị %s%s. Mời các đơn vị đề cử. Có đơn vị nào xin rút không? Mời Thư ký đọc lại để chốt danh sách.",
 			"Nominations are open for %s%s. Does anyone wish to withdraw? The Secretary will read the final list.",
-		}, w.contestName(t), seats))
+		}, w.contestName(e), seats))
 	}
 }
 
 // writeCallsToVote opens the vote on each election or award, and asks for any count. It
 // first calls for nominations that have no row of their own.
 func (w *writer) writeCallsToVote(elections []*meeting.Election) {
-	for _, t := range elections {
-		nominates := func(p meeting.PlanRow) bool { return p.Type == meeting.Nomination && p.Election == t.ID }
+	for _, e := range elections {
+		nominates := func(p meeting.PlanRow) bool { return p.Type == meeting.Nomination && p.Election == e.ID }
 		if !slices.ContainsFunc(w.M.Plan(), nominates) {
-			w.writeCallsForNominations(t)
+			w.writeCallsForNominations(e)
 		}
 		w.writeLine(lang.Text{"Mời các đơn vị %s %s.", "We now come to the %s for %s."},
-			terms.NounForVotingMethod(w.methodOf(t)), w.contestName(t))
-		if !w.methodOf(t).Secret() {
+			terms.NounForVotingMethod(w.methodOf(e)), w.contestName(e))
+		if !w.methodOf(e).Secret() {
 			continue
 		}
 		w.WriteItalic(w.Localise(lang.Text{"(Chờ kiểm phiếu.)", "(Wait for the count.)"}))
 		if w.HasCustomPhrase("chair.result") {
-			w.WritePhrase("chair.result", "nội dung", t.Name)
+			w.WritePhrase("chair.result", "nội dung", e.Name)
 		} else {
 			w.writeLine(lang.Text{"Mời Tổ kiểm phiếu công bố kết quả %s.", "The tellers will give the result for %s."},
-				w.contestName(t))
+				w.contestName(e))
 		}
 	}
 }
 
 // contestName returns the name of an election or award. In Vietnamese, a verb precedes it.
-func (w *writer) contestName(t *meeting.Election) string {
-	name := prose.AsClause(t.OnPaper())
+func (w *writer) contestName(e *meeting.Election) string {
+	name := prose.AsClause(e.OnPaper())
 	switch {
-	case t.IsChoice() && w.IsVietnamese():
+	case e.IsChoice() && w.IsVietnamese():
 		return "chọn " + prose.WithoutRepeat("chọn", name)
-	case t.Office == meeting.Award:
+	case e.Office == meeting.Award:
 		return w.ChooseByLanguage("bình xét ", "") + name
 	}
 	return w.ChooseByLanguage("bầu ", "") + prose.TrimElectionVerb(true, name)

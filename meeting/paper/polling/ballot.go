@@ -37,46 +37,46 @@ type ballotPaper struct {
 // decided by secret ballot, unless it was set aside before any vote, or its seats are in doubt.
 // After the meeting has closed, it returns a ballot paper for each secret vote that is not void.
 func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
-	for _, t := range m.ElectionsInUse() {
+	for _, e := range m.ElectionsInUse() {
 		if m.Phase() == meeting.Ended {
-			for _, r := range m.RoundsOn(t) {
+			for _, r := range m.RoundsOn(e) {
 				if r.State != meeting.Void && r.Method.Secret() {
 					out = append(out, ballotPaperForRound(m, r))
 				}
 			}
 			continue
 		}
-		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
-		isInDoubt := slices.ContainsFunc(append(m.SheetOf(t), t), (*meeting.Election).HasSeatsInDoubt)
-		if s, secret := currentBallotPaper(m, t); secret && !setAside && !isInDoubt {
+		setAside := m.LastRound(e) == nil && m.IsPostponedOrSkipped(e)
+		isInDoubt := slices.ContainsFunc(append(m.SheetOf(e), e), (*meeting.Election).HasSeatsInDoubt)
+		if s, secret := currentBallotPaper(m, e); secret && !setAside && !isInDoubt {
 			out = append(out, s)
 		}
 	}
 	return mergeCombinedPapers(out)
 }
 
-// currentBallotPaper returns the ballot paper for the election or award t, and
+// currentBallotPaper returns the ballot paper for the election or award e, and
 // reports whether the vote is secret. The paper is for the open round of
 // voting, or else the next round, or else the last one.
-func currentBallotPaper(m *meeting.Meeting, t *meeting.Election) (s ballotPaper, secret bool) {
-	last := m.LastRound(t)
-	next, err := m.NextRound(t)
+func currentBallotPaper(m *meeting.Meeting, e *meeting.Election) (s ballotPaper, secret bool) {
+	last := m.LastRound(e)
+	next, err := m.NextRound(e)
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
 	s = ballotPaper{
-		writer: newWriter(m), election: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule,
-		roundNumber: len(m.RoundsOn(t)) + 1,
+		writer: newWriter(m), election: e, names: m.Ballot(e, m.Candidates(e)), rule: e.Rule.Rule,
+		roundNumber: len(m.RoundsOn(e)) + 1,
 	}
 	switch {
 	case coming:
-		s.names, s.rule, s.final = next.Candidates, t.Rule.WithQuota(next.Seats), true
+		s.names, s.rule, s.final = next.Candidates, e.Rule.WithQuota(next.Seats), true
 	case last != nil:
 		return ballotPaperForRound(m, last), last.Method.Secret()
 	}
 
-	if rule, forOrAgainst := m.NextRoundRule(t, t.Rule.Method); forOrAgainst {
+	if rule, forOrAgainst := m.NextRoundRule(e, e.Rule.Method); forOrAgainst {
 		s.rule, s.isForOrAgainst = rule.Rule, true
 	}
-	return s, t.Rule.Method.Secret()
+	return s, e.Rule.Method.Secret()
 }
 
 func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
@@ -185,8 +185,8 @@ func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 		}
 		d := s.NewCutOuts(name, s.printedPages())
 		d.File = s.fileName(used, prefix)
-		for _, t := range s.electionsAndAwards() {
-			d.Decides = append(d.Decides, string(t.ID))
+		for _, e := range s.electionsAndAwards() {
+			d.Decides = append(d.Decides, string(e.ID))
 		}
 		d.Draft, d.Blank = s.isDraft(), s.hasNoCandidates()
 		out = append(out, d)

@@ -15,9 +15,9 @@ import (
 // GroupByBallotPaper groups the elections and awards that were last voted on
 // with the same combined ballot paper. Most groups have one element.
 func GroupByBallotPaper(m *meeting.Meeting) [][]*meeting.Election {
-	return prose.GroupBy(m.Elections, func(t *meeting.Election) meeting.ID {
-		key := t.ID
-		for _, r := range m.RoundsOn(t) {
+	return prose.GroupBy(m.Elections, func(e *meeting.Election) meeting.ID {
+		key := e.ID
+		for _, r := range m.RoundsOn(e) {
 			key = cmp.Or(r.Sheet, key)
 		}
 		return key
@@ -57,8 +57,8 @@ func (s ballotPaper) combinedPaper() ballotPaper {
 			parts = append(parts, ballotPaperForRound(s.M, r))
 		}
 	}
-	for _, t := range s.M.SheetOf(s.election) {
-		part, _ := currentBallotPaper(s.M, t)
+	for _, e := range s.M.SheetOf(s.election) {
+		part, _ := currentBallotPaper(s.M, e)
 		parts = append(parts, part)
 	}
 	if len(parts) < 2 {

@@ -21,7 +21,7 @@ func Counts(m *meeting.Meeting) []document.Document { return countsOf(m, GroupBy
 // CountsWithoutChoices is like [Counts], but omits the reports that only choose between options.
 func CountsWithoutChoices(m *meeting.Meeting) []document.Document {
 	onlyChooses := func(elections []*meeting.Election) bool {
-		return !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return !t.IsChoice() })
+		return !slices.ContainsFunc(elections, func(e *meeting.Election) bool { return !e.IsChoice() })
 	}
 	return countsOf(m, slices.DeleteFunc(GroupByBallotPaper(m), onlyChooses))
 }
@@ -33,8 +33,8 @@ func countsOf(m *meeting.Meeting, papers [][]*meeting.Election) []document.Docum
 	used := prose.FileNamer{}
 	for _, elections := range papers {
 		var rounds []*meeting.Round
-		for _, t := range elections {
-			rounds = append(rounds, m.RoundsOn(t)...)
+		for _, e := range elections {
+			rounds = append(rounds, m.RoundsOn(e)...)
 		}
 		ended := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.State == meeting.Open })
 		if !slices.ContainsFunc(ended, func(r *meeting.Round) bool { return r.Method.Secret() }) {
@@ -81,14 +81,14 @@ func (w *writer) buildTellersReport(
 	counted := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Stated != nil })
 	w.writeTellersReportHead(counted[0])
 
-	for _, t := range elections {
+	for _, e := range elections {
 		electionRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool {
-			return r.Election != t.ID
+			return r.Election != e.ID
 		})
 		for _, r := range electionRounds {
 			w.votes.WriteCombinedPaperNote(r)
 			if len(elections) > 1 && r == electionRounds[0] {
-				w.WriteHeading(1, prose.UpperFirst(w.terms.ElectionOrAwardPurpose(t)))
+				w.WriteHeading(1, prose.UpperFirst(w.terms.ElectionOrAwardPurpose(e)))
 			}
 			if len(electionRounds) > 1 {
 				w.WriteHeading(1, w.Localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))
@@ -96,7 +96,7 @@ func (w *writer) buildTellersReport(
 			w.votes.WriteInTellersReport(r)
 		}
 		for _, c := range votes.ChangesToRemovedResults(w.M) {
-			if c.Vote().Election == t.ID {
+			if c.Vote().Election == e.ID {
 				w.votes.WriteResultChange(c)
 			}
 		}

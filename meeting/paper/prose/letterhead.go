@@ -268,8 +268,8 @@ const maxUnbrokenLength = 40
 // reads badly if a line breaks within it.
 func KeepNamesTogether(m *meeting.Meeting, s string) string {
 	names := []string{"Giám đốc Sở", "Giám đốc", "Chủ tịch", "danh hiệu"}
-	for _, t := range m.Elections {
-		n := name.Normalize(TrimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
+	for _, e := range m.Elections {
+		n := name.Normalize(TrimElectionVerb(e.Office != meeting.Award, e.OnPaper()))
 		if utf8.RuneCountInString(n) <= maxUnbrokenLength {
 			names = append(names, n)
 		}

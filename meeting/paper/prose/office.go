@@ -138,8 +138,8 @@ func (w *Writer) CandidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.M.Unit(c.Unit); u != nil && w.Settings.Persons {
 		return w.PersonWithoutOrganisation(u.Sent())
 	}
-	for _, t := range w.M.Elections {
-		for _, n := range t.Nominees {
+	for _, e := range w.M.Elections {
+		for _, n := range e.Nominees {
 			if n.ID == c.ID && n.Unit == "" && n.Position != "" {
 				return meeting.Person{Name: c.Name, Office: n.Position}
 			}

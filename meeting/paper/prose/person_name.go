@@ -169,15 +169,15 @@ func (s Formatter) AppointeeClause(p meeting.Person, post string) string {
 	return s.Localise(lang.Text{"%s làm %s", "%s as %s"}, person, post)
 }
 
-// ActionWithHonorifics returns a copy of the assigned task d with
+// ActionWithHonorifics returns a copy of the assigned task action with
 // honorifics before the names of its owner and helper, for use inside a
 // sentence. For example, "Lan" becomes "bà Lan" (Ms Lan). Only people listed for
-// the meeting get an honorific. In English it returns d unchanged.
-func (w *Writer) ActionWithHonorifics(d *meeting.Action) *meeting.Action {
+// the meeting get an honorific. In English it returns action unchanged.
+func (w *Writer) ActionWithHonorifics(action *meeting.Action) *meeting.Action {
 	if !w.IsVietnamese() {
-		return d
+		return action
 	}
-	addressed := *d
-	addressed.Owner, addressed.With = w.ShortNameForSentence(d.Owner), w.ShortNameForSentence(d.With)
+	addressed := *action
+	addressed.Owner, addressed.With = w.ShortNameForSentence(action.Owner), w.ShortNameForSentence(action.With)
 	return &addressed
 }

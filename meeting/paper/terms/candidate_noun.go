@@ -10,27 +10,27 @@ import (
 )
 
 // NomineeNoun returns the noun, such as "individuals" or "collectives", for the
-// nominees for the election or award t.
-func (w *Writer) NomineeNoun(t *meeting.Election) lang.Text {
-	candidates := make([]meeting.Candidate, len(t.Nominees))
-	for i, n := range t.Nominees {
+// nominees for the election or award e.
+func (w *Writer) NomineeNoun(e *meeting.Election) lang.Text {
+	candidates := make([]meeting.Candidate, len(e.Nominees))
+	for i, n := range e.Nominees {
 		candidates[i] = meeting.Candidate{Name: w.M.NomineeName(n), Unit: n.Unit}
 	}
-	return w.ChooseCandidateNoun(t, candidates...)
+	return w.ChooseCandidateNoun(e, candidates...)
 }
 
 // ChooseCandidateNoun returns the noun for the given candidates in the election
-// or award t, such as "cá nhân" (individuals) or "tập thể" (organisations). It
+// or award e, such as "cá nhân" (individuals) or "tập thể" (organisations). It
 // returns a neutral noun if the record does not say which they are.
-func (w *Writer) ChooseCandidateNoun(t *meeting.Election, candidates ...meeting.Candidate) lang.Text {
+func (w *Writer) ChooseCandidateNoun(e *meeting.Election, candidates ...meeting.Candidate) lang.Text {
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
-	switch recipients := t.Recipients(); {
-	case t.IsChoice():
+	switch recipients := e.Recipients(); {
+	case e.IsChoice():
 		return prose.OptionsNoun
-	case w.MeetingType.IsCongress && t.Office != meeting.Award && (t.Rule.Weighted || w.IsCompany()):
+	case w.MeetingType.IsCongress && e.Office != meeting.Award && (e.Rule.Weighted || w.IsCompany()):
 		return prose.IndividualsNoun // shareholders do not call each other comrades
-	case w.MeetingType.IsCongress && w.Settings.Persons && t.Office != meeting.Award:
+	case w.MeetingType.IsCongress && w.Settings.Persons && e.Office != meeting.Award:
 		return w.PeopleNoun(candidates)
 	case recipients == meeting.Individuals:
 		return prose.IndividualsNoun
@@ -38,7 +38,7 @@ func (w *Writer) ChooseCandidateNoun(t *meeting.Election, candidates ...meeting.
 		return prose.MembersNoun
 	case recipients == meeting.Collectives && (noMembers || !w.Settings.Persons):
 		return prose.CollectivesNoun
-	case w.Settings.Persons && (t.Office != meeting.Award || allMembers), noMembers && !w.Settings.Persons:
+	case w.Settings.Persons && (e.Office != meeting.Award || allMembers), noMembers && !w.Settings.Persons:
 		return prose.IndividualsNoun
 	}
 	return prose.NeutralNoun
@@ -68,15 +68,15 @@ func (w *Writer) CandidateNames(r *meeting.Round) []string {
 // CandidateNounForVote returns the noun, such as "individuals" or "members",
 // that describes the candidates in the vote r.
 func (w *Writer) CandidateNounForVote(r *meeting.Round) lang.Text {
-	if t := w.M.Election(r.Election); t != nil {
-		return w.NomineeNoun(t)
+	if e := w.M.Election(r.Election); e != nil {
+		return w.NomineeNoun(e)
 	}
 	return prose.MembersNoun
 }
 
-// CandidateColumn returns the general title for a column of the candidates of t.
-func CandidateColumn(t *meeting.Election) lang.Text {
-	if t.IsChoice() {
+// CandidateColumn returns the general title for a column of the candidates of e.
+func CandidateColumn(e *meeting.Election) lang.Text {
+	if e.IsChoice() {
 		return prose.OptionColumn
 	}
 	return prose.CandidateColumn

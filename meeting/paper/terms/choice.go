@@ -16,9 +16,9 @@ var choiceTerms = strings.NewReplacer(
 	"Nominations were", "The list of options was", "nominations", "options",
 )
 
-// ForChoice returns text in the terms of a choice if t is one, and otherwise unchanged. t may be nil.
-func ForChoice(t *meeting.Election, text lang.Text) lang.Text {
-	if t.IsChoice() {
+// ForChoice returns text in the terms of a choice if e is one, and otherwise unchanged. e may be nil.
+func ForChoice(e *meeting.Election, text lang.Text) lang.Text {
+	if e.IsChoice() {
 		text[lang.English] = choiceTerms.Replace(text[lang.English])
 	}
 	return text
@@ -69,9 +69,9 @@ func (s choiceSpeaker) T(t lang.Text, args ...any) string {
 	return s.Speaker.T(t, args...)
 }
 
-// SpeakerAbout returns l, adapted to t if that is a choice. t may be nil.
-func SpeakerAbout(l lang.Speaker, t *meeting.Election) lang.Speaker {
-	if t.IsChoice() {
+// SpeakerAbout returns l, adapted to e if that is a choice. e may be nil.
+func SpeakerAbout(l lang.Speaker, e *meeting.Election) lang.Speaker {
+	if e.IsChoice() {
 		return choiceSpeaker{l}
 	}
 	return l

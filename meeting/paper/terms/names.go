@@ -35,28 +35,28 @@ func (w *Writer) RoundLabel(round int) string {
 // it was when r opened, for use in a sentence. For a motion, it returns its text.
 func (w *Writer) OfficeOrAwardName(r *meeting.Round) string {
 	subject := r.Subject
-	if t := w.M.Election(r.Election); t != nil && t.Name == r.Subject {
-		subject = t.OnPaper()
+	if e := w.M.Election(r.Election); e != nil && e.Name == r.Subject {
+		subject = e.OnPaper()
 	}
 	return prose.TrimElectionVerb(w.IsElection(r), subject)
 }
 
-// ElectionOrAwardPurpose returns the purpose of a vote on t as a phrase, such
+// ElectionOrAwardPurpose returns the purpose of a vote on e as a phrase, such
 // as "bầu Trưởng Cụm" (to elect the head). Unlike VotePurpose, it works before
 // any vote is held.
-func (w *Writer) ElectionOrAwardPurpose(t *meeting.Election) string {
-	if purpose := w.PurposeOfGradedOrRewordedAward(t); purpose != "" {
+func (w *Writer) ElectionOrAwardPurpose(e *meeting.Election) string {
+	if purpose := w.PurposeOfGradedOrRewordedAward(e); purpose != "" {
 		return purpose
 	}
-	isElection := t.Office != meeting.Award
-	return w.formatVotePurpose(isElection, prose.TrimElectionVerb(isElection, t.OnPaper()))
+	isElection := e.Office != meeting.Award
+	return w.formatVotePurpose(isElection, prose.TrimElectionVerb(isElection, e.OnPaper()))
 }
 
 // IsElection reports whether r elects someone to an office, as opposed to
 // deciding an award or a motion.
 func (w *Writer) IsElection(r *meeting.Round) bool {
-	t := w.M.Election(r.Election)
-	return t != nil && t.Office != meeting.Award
+	e := w.M.Election(r.Election)
+	return e != nil && e.Office != meeting.Award
 }
 
 // VotePurpose returns a phrase for the purpose of the election or award vote
@@ -99,9 +99,9 @@ func (w *Writer) PurposeOfVotes(elections []*meeting.Election) string {
 		return w.ElectionOrAwardPurpose(elections[0])
 	case slices.ContainsFunc(elections, (*meeting.Election).IsChoice):
 		return w.localise(lang.Text{"các nội dung", "several questions"})
-	case !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Office != meeting.Award }):
+	case !slices.ContainsFunc(elections, func(e *meeting.Election) bool { return e.Office != meeting.Award }):
 		return w.localise(lang.Text{"thi đua, khen thưởng", "awards"})
-	case !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Office == meeting.Award }):
+	case !slices.ContainsFunc(elections, func(e *meeting.Election) bool { return e.Office == meeting.Award }):
 		return w.localise(lang.Text{"bầu cử", "elections"})
 	}
 	return w.localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})

@@ -19,11 +19,11 @@ var awardTerms = strings.NewReplacer(
 // so that "2 seats unfilled" becomes "2 awards unallocated". It returns text
 // unchanged for an election, and in Vietnamese. Pass only the program's own
 // text, because words that the user typed would be replaced too.
-func (w *Writer) UseAwardTermsUnlessElection(t *meeting.Election, text string) string {
-	if (t != nil && t.Office != meeting.Award) || w.Lang() != lang.English {
+func (w *Writer) UseAwardTermsUnlessElection(e *meeting.Election, text string) string {
+	if (e != nil && e.Office != meeting.Award) || w.Lang() != lang.English {
 		return text
 	}
-	if t.IsChoice() {
+	if e.IsChoice() {
 		return choiceTerms.Replace(text)
 	}
 	return awardTerms.Replace(text)
@@ -33,14 +33,14 @@ func (w *Writer) UseAwardTermsUnlessElection(t *meeting.Election, text string) s
 // filled in from pairs of placeholder names and values. For an award or a choice, the
 // standard text is reworded so that it does not mention seats. Custom text is
 // kept.
-func (w *Writer) PhraseForElectionOrAward(t *meeting.Election, key string, pairs ...any) string {
+func (w *Writer) PhraseForElectionOrAward(e *meeting.Election, key string, pairs ...any) string {
 	if w.HasCustomPhrase(key) {
 		return w.Phrase(key, pairs...)
 	}
-	if own, ok := choicePhrases[key]; ok && t.IsChoice() {
+	if own, ok := choicePhrases[key]; ok && e.IsChoice() {
 		return w.FillTemplate(w.StyleForDecisions().Localise(own), pairs...)
 	}
-	return w.FillTemplate(w.UseAwardTermsUnlessElection(t, w.StandardTemplate(key)), pairs...)
+	return w.FillTemplate(w.UseAwardTermsUnlessElection(e, w.StandardTemplate(key)), pairs...)
 }
 
 // FormatSeatCount formats the number of seats under the rule r, or says that

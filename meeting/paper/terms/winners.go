@@ -10,13 +10,13 @@ import (
 )
 
 // MayElectCommittee reports whether, in a Vietnamese document, the name of the
-// election t may be that of a committee as well as of a post. The winners are
+// election e may be that of a committee as well as of a post. The winners are
 // then not said to "hold" it.
-func (w *Writer) MayElectCommittee(t *meeting.Election) bool {
+func (w *Writer) MayElectCommittee(e *meeting.Election) bool {
 	if w.Settings.Persons {
-		return w.IsVietnamese() && t.Rule.Quota != 1
+		return w.IsVietnamese() && e.Rule.Quota != 1
 	}
-	return w.IsVietnamese() && t.Office != meeting.HeadOffice
+	return w.IsVietnamese() && e.Office != meeting.HeadOffice
 }
 
 // WinnersNoun returns the word that describes the winners of the vote r, such

@@ -45,8 +45,8 @@ func (w *Writer) isRoutineAwardVote(r *meeting.Round) bool {
 	if !isDecided || !r.Verdict.Balanced || r.Second != nil {
 		return false
 	}
-	t := w.M.Election(r.Election)
-	return !w.terms.IsElection(r) && !t.IsChoice() && len(w.M.RoundsOn(t)) == 1
+	e := w.M.Election(r.Election)
+	return !w.terms.IsElection(r) && !e.IsChoice() && len(w.M.RoundsOn(e)) == 1
 }
 
 // sharesPapersAndRule reports whether one statement of the ballot papers and the rule is true of both

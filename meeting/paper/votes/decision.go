@@ -86,31 +86,31 @@ func (w *Writer) DecisionText(d *meeting.Decision) string {
 	if r.IsMotion() {
 		return w.listedMotionDecision(r)
 	}
-	switch t := m.Election(r.Election); {
+	switch e := m.Election(r.Election); {
 	case r.RatesEveryCandidate():
 		return w.describeVotePurposeAndOutcome(r)
-	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
-		return w.terms.VotePurposePrefix(r) + w.overallResultText(t)
+	case d.Whole && d.Struck == "" && len(m.DeclaredOn(e)) > 0:
+		return w.terms.VotePurposePrefix(r) + w.overallResultText(e)
 	case d.Settles:
 		return w.terms.VotePurposePrefix(r) + w.DescribeDecisionOnUnfilledSeats(r, *cmp.Or(r.Settlement, d.Settlement))
 	}
 	return w.describeVotePurposeAndOutcome(r)
 }
 
-// overallResultText summarises all rounds of voting on the election or award t.
+// overallResultText summarises all rounds of voting on the election or award e.
 // It names every winner, whether of the first round, a later one or a
 // tie-break, and says how many seats remain open.
-func (w *Writer) overallResultText(t *meeting.Election) string {
-	declared := w.M.DeclaredOn(t)
+func (w *Writer) overallResultText(e *meeting.Election) string {
+	declared := w.M.DeclaredOn(e)
 	last := declared[len(declared)-1]
 	text := ""
-	if names := meeting.Names(w.M.Winners(t)); len(names) > 0 {
+	if names := meeting.Names(w.M.Winners(e)); len(names) > 0 {
 		text = w.listedWinnersSentence(last, names)
 	}
 	for _, r := range declared {
 		text = prose.JoinSentences(text, w.declinedSeatsText(r))
 	}
-	if text != "" && len(w.M.Winners(t)) == 0 && w.IsVietnamese() {
+	if text != "" && len(w.M.Winners(e)) == 0 && w.IsVietnamese() {
 		text = "Về việc " + w.terms.VotePurpose(last) + ": " + text // only a winners' sentence names it
 	}
 	text = cmp.Or(text, prose.UpperFirst(w.noWinnerSentence(last)))

@@ -105,9 +105,9 @@ func (w *Writer) methodSentences(r *meeting.Round) string {
 	if r.RatesEveryCandidate() {
 		seats = 0
 	}
-	switch t := w.M.Election(r.Election); {
-	case seats == 0, w.IsVietnamese(), choosesOneOption(t):
-	case t.IsChoice():
+	switch e := w.M.Election(r.Election); {
+	case seats == 0, w.IsVietnamese(), choosesOneOption(e):
+	case e.IsChoice():
 		text += " to choose " + w.terms.FormatSeats(r, seats)
 	default:
 		text += " for " + w.terms.FormatSeats(r, seats)
@@ -121,8 +121,8 @@ func (w *Writer) methodSentences(r *meeting.Round) string {
 	return prose.UpperFirst(text) + "." + w.furtherRoundReasonSentence(r)
 }
 
-// choosesOneOption reports whether t is a choice of one option, whose report needs no number of places.
-func choosesOneOption(t *meeting.Election) bool { return t.IsChoice() && t.Rule.Quota == 1 }
+// choosesOneOption reports whether e is a choice of one option, whose report needs no number of places.
+func choosesOneOption(e *meeting.Election) bool { return e.IsChoice() && e.Rule.Quota == 1 }
 
 // HasChoiceClause reports whether concise minutes say how many of the candidates in r were to be chosen.
 // That clause also says if they are the winners of another vote. Only Vietnamese has it.
@@ -185,17 +185,17 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 // describeNomineesWhoLeft returns a sentence on those who left the list before the round r
 // because they took another post.
 func (w *Writer) describeNomineesWhoLeft(r *meeting.Round) string {
-	t, droppedAt := w.M.Election(r.Election), map[meeting.ID]time.Time{}
-	for _, c := range t.ListChanges {
+	e, droppedAt := w.M.Election(r.Election), map[meeting.ID]time.Time{}
+	for _, c := range e.ListChanges {
 		if b, ok := c.Body.(meeting.WinnersDropped); ok {
 			droppedAt[b.Nominees[0].Nominee] = c.At
 		}
 	}
 	var dropped, droppedInVain []string
-	for _, n := range t.Nominees {
+	for _, n := range e.Nominees {
 		switch {
 		case !n.TookOtherPost || !w.isFirstRoundSince(r, droppedAt[n.ID]):
-		case w.M.NomineeHoldsOtherOffice(t, n):
+		case w.M.NomineeHoldsOtherOffice(e, n):
 			dropped = append(dropped, w.M.NomineeName(n))
 		default:
 			droppedInVain = append(droppedInVain, w.M.NomineeName(n))

@@ -119,8 +119,8 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 // resultBelowHeading is like [Writer.WinnersResultPhrase] for the report of r. In the minutes, a heading has
 // given the question of a choice, so the result does not repeat it.
 func (w *Writer) resultBelowHeading(r *meeting.Round, winners []string) string {
-	t := w.M.Election(r.Election)
-	if t.IsChoice() && t.VerbForAwardResult() == "" && w.IsVietnamese() && w.Minutes != nil {
+	e := w.M.Election(r.Election)
+	if e.IsChoice() && e.VerbForAwardResult() == "" && w.IsVietnamese() && w.Minutes != nil {
 		return "chọn phương án"
 	}
 	return w.WinnersResultPhrase(r, winners)
@@ -229,12 +229,12 @@ func (w *Writer) noWinnerSentence(r *meeting.Round) string {
 // such as " unanimously", goes before the full stop. The result is "" if the
 // document is in Vietnamese or no verb was chosen.
 func (w *Writer) recommendationSentence(r *meeting.Round, winners, manner string) string {
-	t := w.M.Election(r.Election)
-	if t.VerbForAwardResult() == "" || w.IsVietnamese() {
+	e := w.M.Election(r.Election)
+	if e.VerbForAwardResult() == "" || w.IsVietnamese() {
 		return ""
 	}
 	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s %s: %s%s.", "The meeting %s %s for %s%s."},
-		t.VerbForAwardResult(), winners, prose.AsClause(t.OnPaper()), manner)
+		e.VerbForAwardResult(), winners, prose.AsClause(e.OnPaper()), manner)
 }
 
 // WinnersSentenceInNews returns the sentence of a news item that names the winners of the vote r.
@@ -383,21 +383,21 @@ func (w *Writer) unfilledSeatsSentence(r *meeting.Round) string {
 // optionsLeftSentence is like [Writer.unfilledSeatsSentence] for a choice without a tie. It returns "" if
 // only one option was to be chosen, because the result says that none was.
 func (w *Writer) optionsLeftSentence(r *meeting.Round) string {
-	t := w.M.Election(r.Election)
-	if choosesOneOption(t) || r.Vacant() == 0 {
+	e := w.M.Election(r.Election)
+	if choosesOneOption(e) || r.Vacant() == 0 {
 		return ""
 	}
-	return " " + w.terms.PhraseForElectionOrAward(t, "votes.seats-left", "số chỗ", w.terms.FormatSeats(r, r.Vacant()))
+	return " " + w.terms.PhraseForElectionOrAward(e, "votes.seats-left", "số chỗ", w.terms.FormatSeats(r, r.Vacant()))
 }
 
 // writeOverallResult writes the winners of all rounds together, and next year's heads, if r is
 // the last round of its election or award.
 func (w *Writer) writeOverallResult(r *meeting.Round) {
-	t := w.M.Election(r.Election)
-	if r.State != meeting.Declared || w.M.LastRound(t) != r {
+	e := w.M.Election(r.Election)
+	if r.State != meeting.Declared || w.M.LastRound(e) != r {
 		return
 	}
-	winners, alreadyNamed := meeting.Names(w.M.Winners(t)), r.Verdict.Elected
+	winners, alreadyNamed := meeting.Names(w.M.Winners(e)), r.Verdict.Elected
 	if s := r.Settlement; s != nil && len(s.Names) > 0 {
 		alreadyNamed = s.Names
 	}
@@ -428,13 +428,13 @@ func (w *Writer) writeElectedHeads(r *meeting.Round) {
 	}
 	nameOf := func(p meeting.Person) string { return prose.UpperFirst(w.PersonForDocument(p).String()) }
 	var others []string
-	for _, t := range w.M.Elections {
+	for _, e := range w.M.Elections {
 		var elected []string
-		for _, c := range w.M.Winners(t) {
+		for _, c := range w.M.Winners(e) {
 			elected = append(elected, nameOf(meeting.Person{Name: c.Name}))
 		}
-		if t.Office == meeting.DeputyOffice && len(elected) > 0 {
-			office := prose.UpperFirst(prose.TrimElectionVerb(true, t.OnPaper()))
+		if e.Office == meeting.DeputyOffice && len(elected) > 0 {
+			office := prose.UpperFirst(prose.TrimElectionVerb(true, e.OnPaper()))
 			others = append(others, office+": "+prose.JoinSemicolons(elected)+".")
 		}
 	}
@@ -502,8 +502,8 @@ func (w *Writer) vietnameseWordsForWinning(r *meeting.Round) string {
 	if w.terms.IsElection(r) {
 		return w.localise(w.verbForWinningInTable(r))
 	}
-	if t := w.M.Election(r.Election); t.IsChoice() {
-		return "được " + cmp.Or(t.VerbForAwardResult(), "chọn")
+	if e := w.M.Election(r.Election); e.IsChoice() {
+		return "được " + cmp.Or(e.VerbForAwardResult(), "chọn")
 	}
 	return "được " + cmp.Or(w.M.Election(r.Election).VerbForAwardResult(), "đề nghị")
 }

@@ -75,7 +75,7 @@ func (w *Writer) sectionOf(r *meeting.Round) meeting.SectionID {
 // hasOtherElection reports whether it is the own item of an election, other than that of r, which has
 // had a vote under any item. The item's name may then mention both.
 func (w *Writer) hasOtherElection(it *meeting.Item, r *meeting.Round) bool {
-	return w.followsMoves() && w.M.StoresPlan() && slices.ContainsFunc(w.M.Elections, func(t *meeting.Election) bool {
-		return t.ID != r.Election && w.FirstRound(t) != nil && w.M.ItemAboutElection(meeting.Balloting, t) == it.ID
+	return w.followsMoves() && w.M.StoresPlan() && slices.ContainsFunc(w.M.Elections, func(e *meeting.Election) bool {
+		return e.ID != r.Election && w.FirstRound(e) != nil && w.M.ItemAboutElection(meeting.Balloting, e) == it.ID
 	})
 }

@@ -12,8 +12,8 @@ import (
 	"thuky/meeting/paper/terms"
 )
 
-// FirstRound returns the first round of voting on t, or nil if there is none.
-func (w *Writer) FirstRound(t *meeting.Election) *meeting.Round { return cmp.Or(w.M.RoundsOn(t)...) }
+// FirstRound returns the first round of voting on e, or nil if there is none.
+func (w *Writer) FirstRound(e *meeting.Election) *meeting.Round { return cmp.Or(w.M.RoundsOn(e)...) }
 
 // previousRounds returns two earlier rounds of the same election or award as
 // the vote r. The first is the round that r continues. The second is the last
@@ -53,11 +53,11 @@ func (w *Writer) writeRepeatVoteReason(r *meeting.Round) {
 		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.joinCalled(meeting.Names(r.Standing()))
 		text := w.localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
 			seats, names)
-		switch t := w.M.Election(r.Election); {
-		case previous.Renominates() && t.IsChoice():
+		switch e := w.M.Election(r.Election); {
+		case previous.Renominates() && e.IsChoice():
 			text = w.localise(lang.Text{"Các phương án lần này: ", "The options were now: "}) + prose.AsSentence(names)
 		case !previous.Renominates():
-			text = w.terms.PhraseForElectionOrAward(t, key,
+			text = w.terms.PhraseForElectionOrAward(e, key,
 				"cách biểu quyết", prose.UpperFirst(w.localise(terms.NounForVotingMethod(r.Method))),
 				"số chỗ", seats, "số", w.FormatCount(len(r.Standing())), "loại", w.terms.CandidateNounForVote(r),
 				"bằng phiếu", terms.TiedAdjective(previous.Method), "lần", strconv.Itoa(previous.Number), "tên", names)

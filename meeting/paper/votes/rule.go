@@ -97,8 +97,8 @@ func (w *Writer) shortRule(r *meeting.Round) string {
 	default:
 		text = w.localise(lang.Text{"cần đạt %s", "a candidate needed %s"}, share)
 	}
-	if t := w.M.Election(r.Election); t.IsChoice() {
-		text = w.terms.UseAwardTermsUnlessElection(t, text)
+	if e := w.M.Election(r.Election); e.IsChoice() {
+		text = w.terms.UseAwardTermsUnlessElection(e, text)
 	}
 	return text + w.ruleConditions(r) + w.ruleSourceClause(r)
 }

@@ -81,9 +81,9 @@ func (w *Writer) roundWithoutBallotSentence(r *meeting.Round) string {
 // reopenedNominationsSentences says that nominations were reopened before the round r, and names the
 // candidates who stood in no earlier round. It returns "" if they were not reopened.
 func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
-	t := w.M.Election(r.Election)
+	e := w.M.Election(r.Election)
 	previous, voided := w.previousRounds(r)
-	wasEverReopened := slices.ContainsFunc(t.ListChanges, func(c meeting.ListChange) bool {
+	wasEverReopened := slices.ContainsFunc(e.ListChanges, func(c meeting.ListChange) bool {
 		_, reopened := c.Body.(meeting.NominationsReopened)
 		return reopened
 	})
@@ -98,11 +98,11 @@ func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
 	}
 	switch {
 	case len(added) > 0:
-		return w.localiseDecision(terms.ForChoice(t, lang.Text{
+		return w.localiseDecision(terms.ForChoice(e, lang.Text{
 			"Hội nghị mở lại danh sách, bổ sung: %s.", "Nominations were reopened, and %s joined the list.",
 		}), w.JoinNames(meeting.Names(added)))
 	case voided == nil && previous.Renominates():
-		return w.localiseDecision(terms.ForChoice(t, lang.Text{
+		return w.localiseDecision(terms.ForChoice(e, lang.Text{
 			"Hội nghị mở lại danh sách.", "Nominations were reopened.",
 		}))
 	}
@@ -111,8 +111,8 @@ func (w *Writer) reopenedNominationsSentences(r *meeting.Round) string {
 
 // WriteSeatCount writes the line of a tellers' report that gives the number of
 // seats or awards.
-func (w *Writer) WriteSeatCount(t *meeting.Election, count string) {
-	w.WriteLabelled(w.terms.PhraseForElectionOrAward(t, "count.quota"), count+".")
+func (w *Writer) WriteSeatCount(e *meeting.Election, count string) {
+	w.WriteLabelled(w.terms.PhraseForElectionOrAward(e, "count.quota"), count+".")
 }
 
 // WriteSharedPaperMotionsInTellersReport writes the vote counts and outcome of

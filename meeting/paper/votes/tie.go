@@ -94,11 +94,11 @@ func (w *Writer) describeSettlement(r *meeting.Round, s meeting.Settlement, resu
 		return prose.UpperFirst(w.Phrase(key, facts...))
 	}
 
-	t := w.M.Election(r.Election)
-	if t.IsChoice() && len(w.M.Winners(t)) > 0 {
+	e := w.M.Election(r.Election)
+	if e.IsChoice() && len(w.M.Winners(e)) > 0 {
 		return w.FillTemplate(w.localiseDecision(terms.NoFurtherOption), facts...)
 	}
-	return prose.UpperFirst(w.terms.PhraseForElectionOrAward(t, "votes.settled-open", facts...))
+	return prose.UpperFirst(w.terms.PhraseForElectionOrAward(e, "votes.settled-open", facts...))
 }
 
 // settlementPhrases holds the key of the phrase for each way to settle a tie.

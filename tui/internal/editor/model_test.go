@@ -226,8 +226,8 @@ func (c *comparison) checkRecord() {
 			want = append(want, strings.TrimSpace(words))
 		}
 	}
-	for _, d := range c.m.Actions {
-		got = append(got, d.Text)
+	for _, a := range c.m.Actions {
+		got = append(got, a.Text)
 	}
 	slices.Sort(got)
 	slices.Sort(want)

@@ -282,8 +282,8 @@ func (a *Action) isOpen() bool { return !a.Done && !a.isRemoved && !a.Secret }
 // action of m. Records that other programs made may each number their actions from 1.
 func withDistinctIDs(actions []meeting.CarriedFollowUp, m *meeting.Meeting) []meeting.CarriedFollowUp {
 	taken := map[meeting.ID]bool{}
-	for _, d := range m.Actions {
-		taken[d.ID] = true
+	for _, a := range m.Actions {
+		taken[a.ID] = true
 	}
 	for i := range actions {
 		for n := len(taken); taken[actions[i].ID]; n++ {

@@ -298,8 +298,8 @@ func TestRevision_KeepsOwnEditOfOneField(t *testing.T) {
 	c.do("b", postponed)
 	c.do("a", reword("pay", "Pay the cleaner"))
 	c.check(c.clerk.Follow(c.get("b")))
-	if d := c.get("b").Record.Actions[0]; d.Text != "Pay the cleaner" || d.Due != postponed.Due {
-		t.Errorf("the action is %+v", d)
+	if a := c.get("b").Record.Actions[0]; a.Text != "Pay the cleaner" || a.Due != postponed.Due {
+		t.Errorf("the action is %+v", a)
 	}
 }
 

@@ -108,7 +108,7 @@ func (c *chain) compare() {
 		if !a.isDeleted && !a.isSecret {
 			want[a.text] = a.isDone
 		}
-		isCopy := func(d *meeting.Action) bool { return d.Text == a.text || d.ID == a.id }
+		isCopy := func(action *meeting.Action) bool { return action.Text == a.text || action.ID == a.id }
 		shows := func(m *Meeting) bool { return slices.ContainsFunc(m.View.Actions, isCopy) }
 		if a.isSecret && slices.ContainsFunc(b.Meetings, shows) {
 			c.Fatalf("a meeting shows the confidential %+v", a)
@@ -121,8 +121,8 @@ func (c *chain) compare() {
 		c.Fatalf("the book has %v, want %v", got, want)
 	}
 	clear(got)
-	for _, d := range c.last().View.Actions {
-		got[d.Text] = d.Done
+	for _, action := range c.last().View.Actions {
+		got[action.Text] = action.Done
 	}
 	isDone := func(_ string, done bool) bool { return done }
 	maps.DeleteFunc(got, isDone)

@@ -115,8 +115,8 @@ func (r register) addMembers(m *Meeting) (added []*Person) {
 }
 
 func (r register) countProposals(m *meeting.Meeting) {
-	for _, t := range m.Elections {
-		for _, e := range m.Endings(t) {
+	for _, election := range m.Elections {
+		for _, e := range m.Endings(election) {
 			if p := r.byID[e.Nominee.Unit]; p != nil && e.Outcome == meeting.Proposed {
 				p.Proposals++
 			}

@@ -113,14 +113,14 @@ func (r *record) readActions() {
 		reader.readEdit(s)
 	}
 
-	for _, d := range m.Actions {
-		if by := m.AssignerOf(d); by != d.By {
-			d = new(*d)
-			d.By = by
+	for _, a := range m.Actions {
+		if by := m.AssignerOf(a); by != a.By {
+			a = new(*a)
+			a.By = by
 		}
-		c := reader.add(asCarried(d))
-		c.now = d
-		c.edit(asCarried(d))
+		c := reader.add(asCarried(a))
+		c.now = a
+		c.edit(asCarried(a))
 	}
 
 	secrets := m.Secrets()
@@ -161,9 +161,9 @@ func (r actionReader) markRemovedSecrets(secrets meeting.Secrets) {
 
 	seqs := slice.Map(r.Record.Trail(), func(s meeting.Step) uint64 { return s.Event.Seq })
 	for then := range r.Record.StatesAfter(slices.Values(seqs)) {
-		for _, d := range then.Actions {
-			if c := r.byID[d.ID]; c != nil && c.now == nil {
-				c.isSecret = c.isSecret || secrets.HasItem(d.Item) || secrets.IsConfidential(d.Decision)
+		for _, a := range then.Actions {
+			if c := r.byID[a.ID]; c != nil && c.now == nil {
+				c.isSecret = c.isSecret || secrets.HasItem(a.Item) || secrets.IsConfidential(a.Decision)
 			}
 		}
 	}
@@ -302,9 +302,9 @@ func fieldsOf(f *meeting.CarriedFollowUp) [len(fieldSet{})]*string {
 	return [...]*string{&f.Text, &f.Owner, &f.Due, &f.By, &f.With}
 }
 
-func asCarried(d *meeting.Action) meeting.CarriedFollowUp {
+func asCarried(a *meeting.Action) meeting.CarriedFollowUp {
 	return meeting.CarriedFollowUp{
-		NewAction: d.NewAction, Origin: d.Origin, Done: d.Done, Pledge: d.Pledge,
-		With: d.With, Mentions: d.Mentions,
+		NewAction: a.NewAction, Origin: a.Origin, Done: a.Done, Pledge: a.Pledge,
+		With: a.With, Mentions: a.Mentions,
 	}
 }

@@ -29,9 +29,9 @@ func (n pictureBuilder) personalNames() (names []string) {
 	for _, u := range n.M.Units {
 		names = append(names, u.Attendee().Name)
 	}
-	for _, t := range n.M.Elections {
-		for _, x := range t.Nominees {
-			if t.Office != meeting.Award { // an award may go to a department
+	for _, e := range n.M.Elections {
+		for _, x := range e.Nominees {
+			if e.Office != meeting.Award { // an award may go to a department
 				names = append(names, x.Name)
 			}
 		}

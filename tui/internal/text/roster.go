@@ -124,8 +124,8 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	}
 	if len(p.NewAwards) > 0 {
 		var names []string
-		for _, t := range p.NewAwards {
-			names = append(names, t.Name)
+		for _, election := range p.NewAwards {
+			names = append(names, election.Name)
 		}
 		header = append(header, l.T(RosterNewAwards, list(names, "; ")))
 	}
@@ -392,8 +392,8 @@ func RosterSkippedLine(l lang.Speaker, left roster.Left) string {
 func entryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bool) []string {
 	lines := entrySummaryLines(l, p, e, public)
 	var awards []string
-	for _, t := range e.Awards {
-		awards = append(awards, t.Name)
+	for _, election := range e.Awards {
+		awards = append(awards, election.Name)
 	}
 	if awards != nil {
 		lines = append(lines, "    "+l.T(roster.Entered.Words())+": "+strings.Join(awards, "; "))

@@ -71,6 +71,3 @@ func WithoutEmphasis(s string) string {
 // PlainTextOnOneLine converts the formatted text s to plain text on a single line, for a
 // title or a row of a list.
 func PlainTextOnOneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }
-
-// Titles and headings of the panes beside a list.
-var ()

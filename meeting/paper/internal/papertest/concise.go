@@ -45,8 +45,8 @@ func (h *Meeting) checkConciseMinutes() {
 		shared := writer.AwardVotesReportedInSameTable(r)
 		isVoteOrAction[meeting.VoteKey(r.ID)] = len(shared) == 0 || shared[0] == r
 	}
-	for _, d := range h.M.Actions {
-		isVoteOrAction[meeting.ActionKey(d.ID)] = true
+	for _, a := range h.M.Actions {
+		isVoteOrAction[meeting.ActionKey(a.ID)] = true
 	}
 
 	for _, s := range full {

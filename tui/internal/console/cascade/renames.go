@@ -26,16 +26,16 @@ func (r Renames) In(list string) string {
 	return list[len(comma) : len(list)-len(comma)]
 }
 
-// reaching returns the corrections that apply to the action d, which may come from an earlier meeting.
-func (r Renames) reaching(d *meeting.Action) Renames {
-	return slices.DeleteFunc(slices.Clone(r), func(x revise.Rename) bool { return x.IsRetyped && d.Origin != "" })
+// reaching returns the corrections that apply to the action, which may come from an earlier meeting.
+func (r Renames) reaching(action *meeting.Action) Renames {
+	return slices.DeleteFunc(slices.Clone(r), func(x revise.Rename) bool { return x.IsRetyped && action.Origin != "" })
 }
 
 // OwnerEdit returns the edit that corrects the owners of the actions that are typed lines.
 // Unlike the event of a form, it remembers whether each line names its owner.
 func (r Renames) OwnerEdit(m *meeting.Meeting) (edit meeting.MinutesEdited) {
-	for _, d := range m.Actions {
-		key := meeting.ActionKey(d.ID)
+	for _, a := range m.Actions {
+		key := meeting.ActionKey(a.ID)
 		if w := m.Wording(key); r.In(w.Fact.Owner) != w.Fact.Owner {
 			w.Fact.Owner = r.In(w.Fact.Owner)
 			edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: w})
@@ -47,24 +47,24 @@ func (r Renames) OwnerEdit(m *meeting.Meeting) (edit meeting.MinutesEdited) {
 // OtherPayloads returns the event payloads that correct the other names in actions. Those
 // that were typed or carried over have no entry that a correction could replace.
 func (r Renames) OtherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
-	for _, d := range m.Actions {
-		r := r.reaching(d)
+	for _, a := range m.Actions {
+		r := r.reaching(a)
 		addIf := func(body meeting.Body, names ...string) {
 			if slices.ContainsFunc(names, func(s string) bool { return r.In(s) != s }) {
 				bodies = append(bodies, body)
 			}
 		}
 
-		n, with := d.NewAction, r.In(d.With)
-		n.Owner, n.By = r.In(d.Owner), r.In(d.By)
+		n, with := a.NewAction, r.In(a.With)
+		n.Owner, n.By = r.In(a.Owner), r.In(a.By)
 		switch {
-		case d.Decision != "":
-			task := meeting.TaskGiven{ID: d.ID, Decision: d.Decision, Owner: n.Owner, With: with, Due: d.Due}
-			addIf(task, d.Owner, d.With)
-		case m.Wording(meeting.ActionKey(d.ID)).Fact.Text != "":
-			addIf(meeting.ActionChanged{NewAction: n, With: with}, d.With, d.By)
+		case a.Decision != "":
+			task := meeting.TaskGiven{ID: a.ID, Decision: a.Decision, Owner: n.Owner, With: with, Due: a.Due}
+			addIf(task, a.Owner, a.With)
+		case m.Wording(meeting.ActionKey(a.ID)).Fact.Text != "":
+			addIf(meeting.ActionChanged{NewAction: n, With: with}, a.With, a.By)
 		default:
-			addIf(meeting.ActionChanged{NewAction: n, With: with}, d.Owner, d.With, d.By)
+			addIf(meeting.ActionChanged{NewAction: n, With: with}, a.Owner, a.With, a.By)
 		}
 	}
 	return bodies
@@ -74,8 +74,8 @@ func (r Renames) OtherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
 // They may be a namesake.
 func (r Renames) AffectsOtherCandidate(m *meeting.Meeting) bool {
 	hasOldName := func(n *meeting.Nominee) bool { return r.In(n.Name) != n.Name }
-	return slices.ContainsFunc(m.Elections, func(t *meeting.Election) bool {
-		return slices.ContainsFunc(t.Nominees, hasOldName)
+	return slices.ContainsFunc(m.Elections, func(e *meeting.Election) bool {
+		return slices.ContainsFunc(e.Nominees, hasOldName)
 	})
 }
 

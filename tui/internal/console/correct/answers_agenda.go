@@ -55,11 +55,11 @@ func (a *answers) addForgotten(label lang.Text, it *meeting.Item) {
 // addActions adds an answer that leads to each action. It leaves out those that are typed lines, which
 // are corrected by typing.
 func (a *answers) addActions() {
-	for _, d := range a.Meeting.Actions {
-		add := func() { a.addList(d.Text, func(list *answers) { list.addThing(d.ID) }) }
+	for _, action := range a.Meeting.Actions {
+		add := func() { a.addList(action.Text, func(list *answers) { list.addThing(action.ID) }) }
 		switch {
-		case !a.isInDraft(d.ID):
-		case a.cursor.lineHas(d.Text): // the rest of the line is its owner and deadline
+		case !a.isInDraft(action.ID):
+		case a.cursor.lineHas(action.Text): // the rest of the line is its owner and deadline
 			a.holding(add, a.cursor.line)
 		default:
 			add()
@@ -71,7 +71,7 @@ func (a *answers) addActions() {
 // present meeting, because a later edit would override a correction of the entry that made the row.
 func (a *answers) addRow(id meeting.ID) {
 	i := a.draft.First(revise.Mentions(id))
-	isCarried := slices.ContainsFunc(a.Meeting.Carried(), func(d *meeting.Action) bool { return d.ID == id })
+	isCarried := slices.ContainsFunc(a.Meeting.Carried(), func(action *meeting.Action) bool { return action.ID == id })
 	hasOwnEntry := i > 0 && !isCarried
 
 	if form, ok := rowForm(a.Context, id); ok && a.session == nil {

@@ -13,61 +13,61 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// addNominees adds an answer that leads to each nominee of t.
-func (a *answers) addNominees(t *meeting.Election) {
-	for _, n := range t.Nominees {
-		a.addList(a.Meeting.NomineeName(n), func(list *answers) { list.addNominee(t, n.ID) })
+// addNominees adds an answer that leads to each nominee of e.
+func (a *answers) addNominees(e *meeting.Election) {
+	for _, n := range e.Nominees {
+		a.addList(a.Meeting.NomineeName(n), func(list *answers) { list.addNominee(e, n.ID) })
 	}
 }
 
 // addOutsideNominees adds an answer that leads to each nominee who is not a member.
 func (a *answers) addOutsideNominees() {
-	for _, t := range a.Meeting.Elections {
-		for _, n := range t.Nominees {
-			if n.Unit == "" && t.From == "" {
-				a.addList(ui.JoinParts(n.Name, t.Name), func(list *answers) { list.addNominee(t, n.ID) })
+	for _, e := range a.Meeting.Elections {
+		for _, n := range e.Nominees {
+			if n.Unit == "" && e.From == "" {
+				a.addList(ui.JoinParts(n.Name, e.Name), func(list *answers) { list.addNominee(e, n.ID) })
 			}
 		}
 	}
 }
 
-// nomineeOf returns the nominee of t with the given ID, or nil.
-func nomineeOf(t *meeting.Election, id meeting.ID) *meeting.Nominee {
-	if i := slices.IndexFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.ID == id }); i >= 0 {
-		return t.Nominees[i]
+// nomineeOf returns the nominee of e with the given ID, or nil.
+func nomineeOf(e *meeting.Election, id meeting.ID) *meeting.Nominee {
+	if i := slices.IndexFunc(e.Nominees, func(n *meeting.Nominee) bool { return n.ID == id }); i >= 0 {
+		return e.Nominees[i]
 	}
 	return nil
 }
 
-// addNominee adds the answers for a nominee of t. It returns their name, or "" if there is none.
-func (a *answers) addNominee(t *meeting.Election, id meeting.ID) (name string) {
-	n := nomineeOf(t, id)
+// addNominee adds the answers for a nominee of e. It returns their name, or "" if there is none.
+func (a *answers) addNominee(e *meeting.Election, id meeting.ID) (name string) {
+	n := nomineeOf(e, id)
 	if n == nil || !a.isInDraft(id) {
 		return ""
 	}
-	if source := a.Meeting.Election(t.From); source != nil {
+	if source := a.Meeting.Election(e.From); source != nil {
 		return a.addNominee(source, id)
 	}
 
-	at := visit{when: detailsOf(id), screen: ui.GoTo{Screen: ui.NominationsScreen, Election: t.ID}, row: id}
+	at := visit{when: detailsOf(id), screen: ui.GoTo{Screen: ui.NominationsScreen, Election: e.ID}, row: id}
 	with := func(as meeting.ID, form func(*ui.Context, *meeting.Election, *meeting.Nominee) dialog.Dialog) step {
 		v := at
 		v.row, v.when = as, func(d *revise.Draft) { d.ReplaceID(id, as); d.GoToDetailsOf(as) }
 		v.form = func(past *ui.Context) dialog.Dialog {
-			then := past.Meeting.Election(t.ID)
+			then := past.Meeting.Election(e.ID)
 			return form(past, then, nomineeOf(then, as))
 		}
 		return v.start
 	}
 
 	other := id
-	if slices.ContainsFunc(a.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == id && w.Unit == "" }) {
+	if slices.ContainsFunc(a.Meeting.Winners(e), func(w meeting.Candidate) bool { return w.ID == id && w.Unit == "" }) {
 		other = a.NewID() // otherwise a winner with a similar name would pass for a spelling
 	}
 
 	from := len(a.options)
-	a.Context = a.About(t)
-	if !t.IsChoice() {
+	a.Context = a.About(e)
+	if !e.IsChoice() {
 		a.add(text.WrongNominee, with(other, otherNomineePicker))
 	}
 	a.add(text.WrongNomination, with(id, nominations.EditNomineeForm))
@@ -76,16 +76,16 @@ func (a *answers) addNominee(t *meeting.Election, id meeting.ID) (name string) {
 	}
 	a.putNameFirst(from)
 	a.add(text.WrongNotNominated, enterAt(at.when, func(*meeting.Meeting) meeting.Body {
-		return meeting.NomineeRemoved{Election: t.ID, Nominee: id}
+		return meeting.NomineeRemoved{Election: e.ID, Nominee: id}
 	}))
 	return a.Meeting.NomineeName(n)
 }
 
 // otherNomineePicker returns a dialog that puts a member or a typed name in the place of n.
-func otherNomineePicker(past *ui.Context, t *meeting.Election, n *meeting.Nominee) dialog.Dialog {
+func otherNomineePicker(past *ui.Context, e *meeting.Election, n *meeting.Nominee) dialog.Dialog {
 	change := func(member meeting.ID, name string) meeting.Body {
 		return meeting.NomineeChanged{
-			Election: t.ID, ID: n.ID, Unit: member, Name: name, By: n.By,
+			Election: e.ID, ID: n.ID, Unit: member, Name: name, By: n.By,
 		}
 	}
 	var options []dialog.Option
@@ -98,7 +98,7 @@ func otherNomineePicker(past *ui.Context, t *meeting.Election, n *meeting.Nomine
 	typed := func(name string) request.Request {
 		bodies := []meeting.Body{change("", name)}
 		if n.Position != "" {
-			bodies = append(bodies, meeting.NomineePositionSet{Election: t.ID, Nominee: n.ID, With: true})
+			bodies = append(bodies, meeting.NomineePositionSet{Election: e.ID, Nominee: n.ID, With: true})
 		}
 		return ui.Record{Bodies: bodies}
 	}

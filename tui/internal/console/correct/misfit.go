@@ -33,8 +33,8 @@ func explainMisfit(c *ui.Context, misfit *meeting.MisfitError) string {
 		m = m.Public()
 	}
 	r := m.RoundOf(misfit.Body)
-	if t := m.ElectionOf(misfit.Body); r == nil && t != nil {
-		r = cmp.Or(m.RoundsOn(t)...)
+	if e := m.ElectionOf(misfit.Body); r == nil && e != nil {
+		r = cmp.Or(m.RoundsOn(e)...)
 	}
 	if r == nil {
 		return why
@@ -68,17 +68,17 @@ func (s *Session) misfitPicker(c *ui.Context, misfit *meeting.MisfitError) dialo
 // lostQualification returns a sentence that names the winners of the vote kept from whom the
 // correction takes the award on which it draws. It returns "" if there are none, or kept is nil.
 func lostQualification(c *ui.Context, misfit *meeting.MisfitError, kept *meeting.Round) string {
-	t := c.Meeting.Election(ui.OrZero(kept).Election)
-	source := misfit.Before.Election(ui.OrZero(t).From)
+	e := c.Meeting.Election(ui.OrZero(kept).Election)
+	source := misfit.Before.Election(ui.OrZero(e).From)
 	if source == nil {
 		return ""
 	}
 	qualified := misfit.Before.Winners(source)
-	lost := slices.DeleteFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool {
+	lost := slices.DeleteFunc(c.Meeting.Winners(e), func(w meeting.Candidate) bool {
 		return slices.ContainsFunc(qualified, func(q meeting.Candidate) bool { return q.ID == w.ID })
 	})
 	if len(lost) == 0 {
 		return ""
 	}
-	return c.T(text.NoLongerQualifies, strings.Join(meeting.Names(lost), "; "), t.Name, source.Name)
+	return c.T(text.NoLongerQualifies, strings.Join(meeting.Names(lost), "; "), e.Name, source.Name)
 }

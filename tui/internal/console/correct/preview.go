@@ -194,8 +194,8 @@ func rewordedLines(c *ui.Context, before, after *meeting.Meeting) (lines []widge
 			}
 		}
 		add(was.Subject, now.Subject)
-		if t := after.Election(now.Election); t != nil {
-			add(before.Election(was.Election).Official, t.Official)
+		if e := after.Election(now.Election); e != nil {
+			add(before.Election(was.Election).Official, e.Official)
 		}
 		change := meeting.ResultChange{Before: was, After: now}
 		for i, old := range was.Candidates {

@@ -24,10 +24,10 @@ func (e *Editor) OfferOwners(c *ui.Context, r ui.OfferOwners) request.Request {
 		Checked: make([]bool, len(actions)), Struck: make([]bool, len(actions)),
 	}
 	var owners []string
-	for _, d := range actions {
-		owner := proposedOwner(c.Meeting, d.Text)
+	for _, a := range actions {
+		owner := proposedOwner(c.Meeting, a.Text)
 		owners, g.Untickable = append(owners, owner), append(g.Untickable, owner == "")
-		g.Items = append(g.Items, text.PlainTextOnOneLine(d.Text))
+		g.Items = append(g.Items, text.PlainTextOnOneLine(a.Text))
 		g.Details = append(g.Details, []string{ui.DescribeOwners(c, owner)})
 	}
 
@@ -39,11 +39,11 @@ func (e *Editor) OfferOwners(c *ui.Context, r ui.OfferOwners) request.Request {
 
 		then := request.Batch{ui.Notify{Text: c.T(text.OwnersDone)}, r.Answered}
 		return e.editAsAnswer(then, func(m *meeting.Meeting) {
-			for i, d := range actions {
+			for i, a := range actions {
 				if ticked[i] {
-					e.buffer.SetOwner(m, meeting.ActionKey(d.ID), owners[i])
+					e.buffer.SetOwner(m, meeting.ActionKey(a.ID), owners[i])
 				} else if struck[i] {
-					e.buffer.UnmarkAction(meeting.ActionKey(d.ID))
+					e.buffer.UnmarkAction(meeting.ActionKey(a.ID))
 				}
 			}
 		})

@@ -72,8 +72,8 @@ func paneRows(m *meeting.Meeting) (rows []paneRow) {
 	for _, it := range m.Items {
 		rows = append(rows, paneRow{list: agendaList, id: it.ID, item: it})
 	}
-	for _, d := range m.Actions {
-		rows = append(rows, paneRow{list: actionList, id: d.ID, action: d})
+	for _, a := range m.Actions {
+		rows = append(rows, paneRow{list: actionList, id: a.ID, action: a})
 	}
 	for _, u := range m.Units {
 		if u.Resigned == nil {
@@ -202,10 +202,12 @@ func (s *Screen) jumpTo(c *ui.Context, r paneRow) {
 }
 
 // moveCursorBelowAction puts the cursor on a new line below the passage that prints
-// the action d. If there is none yet, it uses the item that will review d.
-func (e *Editor) moveCursorBelowAction(c *ui.Context, d *meeting.Action) {
+// the action. If there is none yet, it uses the item that will review action.
+func (e *Editor) moveCursorBelowAction(c *ui.Context, action *meeting.Action) {
 	e.reloadMinutes(c)
-	keys := []meeting.EntryKey{meeting.ActionKey(d.ID), meeting.CarriedActionKey(d.ID), meeting.DecisionKey(d.Decision)}
+	keys := []meeting.EntryKey{
+		meeting.ActionKey(action.ID), meeting.CarriedActionKey(action.ID), meeting.DecisionKey(action.Decision),
+	}
 	for _, key := range keys {
 		if _, entry := minutes.FindEntry(c.Entries(), key); entry != nil {
 			e.buffer.GoToEntry(key)
@@ -215,7 +217,7 @@ func (e *Editor) moveCursorBelowAction(c *ui.Context, d *meeting.Action) {
 		}
 	}
 	reviews := func(it *meeting.Item) bool { return it.Type == meeting.FollowUp }
-	if at := slices.IndexFunc(c.Meeting.Items, reviews); at >= 0 && d.Origin != "" {
+	if at := slices.IndexFunc(c.Meeting.Items, reviews); at >= 0 && action.Origin != "" {
 		e.buffer.GoToSection(meeting.ItemSection(c.Meeting.Items[at].ID))
 	}
 	e.buffer.StartParagraph()

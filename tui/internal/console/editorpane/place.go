@@ -94,9 +94,9 @@ func itemOfFinding(m *meeting.Meeting, f search.Finding) meeting.ID {
 	if d := m.Decision(f.ID); d != nil {
 		return d.Item
 	}
-	for _, d := range m.Actions {
-		if d.ID == f.ID {
-			return cmp.Or(d.Item, ui.OrZero(m.Decision(d.Decision)).Item)
+	for _, a := range m.Actions {
+		if a.ID == f.ID {
+			return cmp.Or(a.Item, ui.OrZero(m.Decision(a.Decision)).Item)
 		}
 	}
 	for _, s := range m.Speeches {

@@ -74,9 +74,9 @@ func businessOf(m *meeting.Meeting) (details []detail) {
 			details = append(details, detailIn(b, &b.Text))
 		}
 	}
-	for _, d := range m.Actions {
-		if isFromForm(meeting.ActionKey(d.ID)) {
-			b := &meeting.ActionChanged{NewAction: d.NewAction, With: d.With}
+	for _, a := range m.Actions {
+		if isFromForm(meeting.ActionKey(a.ID)) {
+			b := &meeting.ActionChanged{NewAction: a.NewAction, With: a.With}
 			details = append(details, detailIn(b, &b.Text, &b.Owner, &b.With, &b.By))
 		}
 	}

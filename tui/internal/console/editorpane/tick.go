@@ -21,28 +21,28 @@ func (e *Editor) recordedActionAtCursor(m *meeting.Meeting) *meeting.Action {
 	if carried, found := strings.CutPrefix(string(key), string(meeting.CarriedActionKey(""))); found {
 		id = meeting.ID(carried)
 	}
-	for _, d := range m.Actions {
-		if d.ID == id {
-			return d
+	for _, a := range m.Actions {
+		if a.ID == id {
+			return a
 		}
 	}
 	return nil
 }
 
-// tickAction returns the command that marks the action d as done, or as open again.
-func tickAction(c *ui.Context, key string, d *meeting.Action) ui.Action {
+// tickAction returns the command that marks the action as done, or as open again.
+func tickAction(c *ui.Context, key string, action *meeting.Action) ui.Action {
 	name := text.ActionFinish
-	if d.Done {
+	if action.Done {
 		name = text.ActionReopen
 	}
-	return c.RecordAction([]string{key}, name, meeting.ActionDone{Action: d.ID, Done: !d.Done})
+	return c.RecordAction([]string{key}, name, meeting.ActionDone{Action: action.ID, Done: !action.Done})
 }
 
-// tickLineAction is like tickAction for d, the action at the cursor. If its line has a box
+// tickLineAction is like tickAction for action, the action at the cursor. If its line has a box
 // that shows its status, the command changes the box, and saving changes the status.
-func (e *Editor) tickLineAction(c *ui.Context, key string, d *meeting.Action) ui.Action {
-	act := tickAction(c, key, d)
-	if box := e.buffer.BoxAtCursor(); box != label.NoBox && (box == label.TickedBox) == d.Done {
+func (e *Editor) tickLineAction(c *ui.Context, key string, action *meeting.Action) ui.Action {
+	act := tickAction(c, key, action)
+	if box := e.buffer.BoxAtCursor(); box != label.NoBox && (box == label.TickedBox) == action.Done {
 		act.Do = func() request.Request { return e.editAndSave(e.buffer.ToggleBox, nil) }
 	}
 	return act
@@ -83,8 +83,8 @@ func (e *Editor) recordTicks(c *ui.Context, ticks []meeting.Body, next request.R
 // false on any other line.
 func (e *Editor) tickAtCursorAction(c *ui.Context) (_ ui.Action, ok bool) {
 	const key = "ctrl+k"
-	if d := e.recordedActionAtCursor(c.Meeting); d != nil {
-		return e.tickLineAction(c, key, d), !e.buffer.HasSelection() || !e.buffer.CanMark()
+	if a := e.recordedActionAtCursor(c.Meeting); a != nil {
+		return e.tickLineAction(c, key, a), !e.buffer.HasSelection() || !e.buffer.CanMark()
 	}
 	// The key saves a new line first, and then finds the recorded action.
 	kind, _ := e.buffer.FactAtCursor(c.Meeting)
@@ -95,10 +95,10 @@ func (e *Editor) tickAtCursorAction(c *ui.Context) (_ ui.Action, ok bool) {
 // tickOptions returns the menu option that ticks the action under the cursor, or nil
 // on any other line.
 func (e *Editor) tickOptions(c *ui.Context) []dialog.Option {
-	d := e.recordedActionAtCursor(c.Meeting)
-	if d == nil {
+	a := e.recordedActionAtCursor(c.Meeting)
+	if a == nil {
 		return nil
 	}
-	tick := e.tickLineAction(c, "", d)
+	tick := e.tickLineAction(c, "", a)
 	return []dialog.Option{{Label: name.Capitalise(c.T(tick.Label())), Result: tick.Do()}}
 }

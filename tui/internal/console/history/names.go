@@ -36,7 +36,7 @@ func speechByID(m *meeting.Meeting, id meeting.ID) meeting.Speech {
 }
 
 func actionByID(m *meeting.Meeting, id meeting.ID) meeting.Action {
-	return ui.OrZero(findOrZero(m.Actions, func(d *meeting.Action) bool { return d.ID == id }))
+	return ui.OrZero(findOrZero(m.Actions, func(a *meeting.Action) bool { return a.ID == id }))
 }
 
 // nomineeByID returns a nominee for an election or award of m. It returns an empty

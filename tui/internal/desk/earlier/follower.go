@@ -90,8 +90,8 @@ func countSecrets(m *meeting.Meeting) (n int) {
 			n++
 		}
 	}
-	for _, d := range m.Actions {
-		if secrets.IsConfidential(d.ID) {
+	for _, a := range m.Actions {
+		if secrets.IsConfidential(a.ID) {
 			n++
 		}
 	}

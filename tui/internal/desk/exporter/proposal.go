@@ -54,12 +54,12 @@ func itemsForAwards(m *meeting.Meeting) (items []meeting.ID) {
 		}
 	}
 
-	for _, t := range m.Elections {
-		if !t.WinnersNeedOutsideApproval() {
+	for _, e := range m.Elections {
+		if !e.WinnersNeedOutsideApproval() {
 			continue
 		}
-		add(m.ItemForElection(t.ID))
-		for _, r := range m.RoundsOn(t) {
+		add(m.ItemForElection(e.ID))
+		for _, r := range m.RoundsOn(e) {
 			add(r.Item)
 		}
 	}

@@ -182,9 +182,9 @@ func mayHideNames(stated meeting.DetailLine, line string) bool {
 // key, or "" if there are none.
 func recordedAs(f widget.Frame, m *meeting.Meeting, key meeting.EntryKey) string {
 	date := func(day string) string { return text.FormatISODate(m.Info.Locale, day) }
-	for _, d := range m.Actions {
-		if meeting.ActionKey(d.ID) == key {
-			return ui.JoinParts(cmp.Or(d.Owner, f.T(text.LineNoOwner)), date(d.Due))
+	for _, a := range m.Actions {
+		if meeting.ActionKey(a.ID) == key {
+			return ui.JoinParts(cmp.Or(a.Owner, f.T(text.LineNoOwner)), date(a.Due))
 		}
 	}
 	stated := m.DetailLine(key)

@@ -62,8 +62,8 @@ func allValues(m *meeting.Meeting) []string {
 	for _, s := range m.Speeches {
 		values = append(append(values, s.Topic), strings.Split(s.Speaker, ", ")...)
 	}
-	for _, t := range m.Elections {
-		values = append(values, t.OnPaper())
+	for _, e := range m.Elections {
+		values = append(values, e.OnPaper())
 	}
 	return values
 }

@@ -203,8 +203,8 @@ func TestApplyEdits_CorrectsTheActionItself(t *testing.T) {
 	earlier := len(x.m.Actions) - 1
 	x.acceptAll(worddiff.Compare(x.m, changed(t, x.send(), "brushes", "~>rollers", "Action: Sell ladders.")))
 	var got []string
-	for _, d := range x.m.Actions[earlier:] {
-		got = append(got, d.Text)
+	for _, a := range x.m.Actions[earlier:] {
+		got = append(got, a.Text)
 	}
 	if !slices.Equal(got, []string{"Buy rollers.", "Sell ladders."}) {
 		t.Errorf("the actions are %q", got)

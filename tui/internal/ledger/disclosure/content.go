@@ -22,8 +22,8 @@ func facts(m *meeting.Meeting) iter.Seq2[meeting.ID, string] {
 		for _, s := range m.Speeches {
 			add(s.ID, s.Speaker)
 		}
-		for _, t := range m.Elections {
-			add(t.ID, t.Name)
+		for _, e := range m.Elections {
+			add(e.ID, e.Name)
 		}
 		for _, r := range m.Rounds {
 			add(r.ID, r.Subject)
@@ -31,8 +31,8 @@ func facts(m *meeting.Meeting) iter.Seq2[meeting.ID, string] {
 		for _, d := range m.Decisions {
 			add(d.ID, d.Text)
 		}
-		for _, d := range m.Actions {
-			add(d.ID, d.Text)
+		for _, a := range m.Actions {
+			add(a.ID, a.Text)
 		}
 	}
 }
@@ -79,8 +79,8 @@ func proseLines(m *meeting.Meeting, skip func(meeting.EntryKey) bool) (lines []s
 	for _, d := range m.Decisions {
 		add(d.Text)
 	}
-	for _, d := range m.Actions {
-		add(d.Text)
+	for _, a := range m.Actions {
+		add(a.Text)
 	}
 	return lines
 }

@@ -52,9 +52,9 @@ func openVotes(m *meeting.Meeting) (votes []uncountedVote) {
 		for _, above := range sheet[:slices.Index(sheet, r)] {
 			v.Offset += len(above.Candidates)
 		}
-		switch t := m.Election(r.Election); {
-		case t != nil:
-			v.key, v.Names = electionKey(m, t), meeting.Names(r.Candidates)
+		switch e := m.Election(r.Election); {
+		case e != nil:
+			v.key, v.Names = electionKey(m, e), meeting.Names(r.Candidates)
 		case r.IsMotionOnCombinedPaper():
 			v.key, v.Names = motionKey(r.AsMoved), []string{r.Subject}
 		default: // a motion on its own ballot paper has no number
@@ -68,20 +68,20 @@ func openVotes(m *meeting.Meeting) (votes []uncountedVote) {
 // comingElections returns the next round of each election or award that is decided
 // by secret ballot and has candidates.
 func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
-	for _, t := range m.Elections {
-		lines, final := nextLines(m, t)
-		if !t.Rule.Method.Secret() || len(lines) == 0 {
+	for _, e := range m.Elections {
+		lines, final := nextLines(m, e)
+		if !e.Rule.Method.Secret() || len(lines) == 0 {
 			continue
 		}
 		v := uncountedVote{
-			id: t.ID, key: electionKey(m, t), subject: t.Name, final: final,
+			id: e.ID, key: electionKey(m, e), subject: e.Name, final: final,
 			Names: meeting.Names(lines),
 		}
-		sheet := m.SheetOf(t)
+		sheet := m.SheetOf(e)
 		for i, other := range sheet {
 			otherLines, otherFinal := nextLines(m, other)
 			v.final = v.final && otherFinal
-			if i < slices.Index(sheet, t) {
+			if i < slices.Index(sheet, e) {
 				v.Offset += len(otherLines)
 			}
 		}
@@ -90,17 +90,17 @@ func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
 	return votes
 }
 
-// nextLines returns the lines of the ballot paper for the next round of t, or nil
+// nextLines returns the lines of the ballot paper for the next round of e, or nil
 // after its first: a further round has a ballot paper only once it has opened. final is false while
 // nominations are open.
-func nextLines(m *meeting.Meeting, t *meeting.Election) (lines []meeting.Candidate, final bool) {
-	if m.LastRound(t) != nil {
+func nextLines(m *meeting.Meeting, e *meeting.Election) (lines []meeting.Candidate, final bool) {
+	if m.LastRound(e) != nil {
 		return nil, false
 	}
-	if next, err := m.NextRound(t); err == nil {
+	if next, err := m.NextRound(e); err == nil {
 		return next.Candidates, true
 	}
-	return m.Ballot(t, m.Candidates(t)), false
+	return m.Ballot(e, m.Candidates(e)), false
 }
 
 // comingMotions returns the submitted motions that are printed on one numbered
@@ -118,10 +118,10 @@ func comingMotions(m *meeting.Meeting) (votes []uncountedVote) {
 	return votes
 }
 
-// electionKey returns the key of the open or next round of t. A round that repeats
+// electionKey returns the key of the open or next round of e. A round that repeats
 // a cancelled one has the same key, because it may use the same ballot papers.
-func electionKey(m *meeting.Meeting, t *meeting.Election) voteKey {
-	return voteKey(fmt.Sprint("election/", t.ID, "/", len(m.DeclaredOn(t))))
+func electionKey(m *meeting.Meeting, e *meeting.Election) voteKey {
+	return voteKey(fmt.Sprint("election/", e.ID, "/", len(m.DeclaredOn(e))))
 }
 
 // motionKey returns the key of the vote on the motion that was submitted with the

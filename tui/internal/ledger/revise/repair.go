@@ -107,17 +107,17 @@ func restOfVoters(r *meeting.Round, v *tally.Votes) *int {
 // refitBallot removes from the vote that b opens those who turn out not to have stood, if they
 // got no vote. It adds a forgotten nominee without any marks. It reports whether it could.
 func (d *Draft) refitBallot(misfit *meeting.MisfitError, b meeting.RoundOpened) bool {
-	t, held := misfit.Before.Election(b.Election), d.m.Round(b.ID)
-	if t == nil || held == nil || !hasPlainLines(held) {
+	election, held := misfit.Before.Election(b.Election), d.m.Round(b.ID)
+	if election == nil || held == nil || !hasPlainLines(held) {
 		return false
 	}
-	next, _ := misfit.Before.NextRound(t) // it has no candidates after an error
+	next, _ := misfit.Before.NextRound(election) // it has no candidates after an error
 	from := make([]int, len(next.Candidates))
 	for i, c := range next.Candidates {
 		from[i] = slices.IndexFunc(b.Candidates, func(old meeting.Candidate) bool { return old.ID == c.ID })
 	}
 	unmarked := held.BallotType().FillImpliedMarks(tally.Paper{Marks: tally.Marks{tally.None}})
-	mayAdd := t.From == "" && unmarked[0] == tally.None && held.Method.Secret() && len(from) > len(b.Candidates)
+	mayAdd := election.From == "" && unmarked[0] == tally.None && held.Method.Secret() && len(from) > len(b.Candidates)
 	if len(from) == 0 || len(from) == len(b.Candidates) || (slices.Contains(from, -1) && !mayAdd) {
 		return false
 	}

@@ -19,7 +19,7 @@ import (
 // businessActions returns the actions that edit, move and remove the business p. They have
 // the same keys as those for an item.
 func businessActions(c *ui.Context, p meeting.PlanRow) []ui.Action {
-	m, t, canChange := c.Meeting, c.Meeting.Election(p.Election), checkRowChanges(c, p)
+	m, e, canChange := c.Meeting, c.Meeting.Election(p.Election), checkRowChanges(c, p)
 	actions := append(editRowActions(c, p), ui.DialogAction(nil, text.BusinessMove, canChange, func() dialog.Dialog {
 		return ItemPicker(c, p, func(it *meeting.Item) request.Request { return place(p, p.Under(it.ID)) })
 	}).OnSelection())
@@ -29,8 +29,8 @@ func businessActions(c *ui.Context, p meeting.PlanRow) []ui.Action {
 	switch {
 	case p.Item != "":
 		actions = append(actions, RemoveRowAction(c, p))
-	case t != nil:
-		actions = append(actions, nominations.RemoveElectionAction(c, t, "delete").OnRow(t.Name))
+	case e != nil:
+		actions = append(actions, nominations.RemoveElectionAction(c, e, "delete").OnRow(e.Name))
 	}
 	move := func(direction string, name *text.Command, by int) ui.Action {
 		rows := movedBy(m, p, by)

@@ -15,10 +15,10 @@ import (
 // removeRow returns the request that takes p off the agenda. An election that has no
 // candidates goes with the row of its vote.
 func removeRow(c *ui.Context, p meeting.PlanRow) request.Request {
-	m, t := c.Meeting, c.Meeting.Election(p.Election)
+	m, e := c.Meeting, c.Meeting.Election(p.Election)
 	bodies := m.EventsToReplaceRows([]meeting.PlanRow{p}, nil, nil, c.NewID)
-	isBare := p.Type == meeting.Balloting && t != nil && len(t.Nominees) == 0
-	if removed := (meeting.ElectionRemoved{Election: p.Election}); isBare && !m.IsSample(t) &&
+	isBare := p.Type == meeting.Balloting && e != nil && len(e.Nominees) == 0
+	if removed := (meeting.ElectionRemoved{Election: p.Election}); isBare && !m.IsSample(e) &&
 		c.CheckFunc(removed)() == nil {
 		bodies = slices.Insert(bodies, 0, meeting.Body(removed))
 	}

@@ -215,8 +215,8 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 	}
 
 	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
-	if t := c.Meeting.Election(r.business.Election); t != nil {
-		rule := name.Capitalise(text.FormatElectionRule(c.About(t), c.Meeting, t))
+	if e := c.Meeting.Election(r.business.Election); e != nil {
+		rule := name.Capitalise(text.FormatElectionRule(c.About(e), c.Meeting, e))
 		passages = append(passages, widget.NewPassage(widget.Faint.Span(rule)))
 	}
 	return passages
@@ -224,6 +224,6 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 
 // isHeld reports whether p nominates for or holds an election whose vote has been opened.
 func isHeld(m *meeting.Meeting, p meeting.PlanRow) bool {
-	t := m.Election(p.Election)
-	return t != nil && m.LastRound(t) != nil && p.Type != meeting.Announcing
+	e := m.Election(p.Election)
+	return e != nil && m.LastRound(e) != nil && p.Type != meeting.Announcing
 }

@@ -15,10 +15,10 @@ type ShowUnplaced struct{}
 // IsRequest implements [request.Request].
 func (ShowUnplaced) IsRequest() {}
 
-// HoldingItemPicker returns a dialog that asks under which item to hold the election t now.
+// HoldingItemPicker returns a dialog that asks under which item to hold the election e now.
 // It begins that item if necessary, and then handles next, which may be nil.
-func HoldingItemPicker(c *ui.Context, t *meeting.Election, next request.Request) dialog.Dialog {
-	vote := meeting.PlanRow{Type: meeting.Balloting, Election: t.ID}
+func HoldingItemPicker(c *ui.Context, e *meeting.Election, next request.Request) dialog.Dialog {
+	vote := meeting.PlanRow{Type: meeting.Balloting, Election: e.ID}
 	return ItemPicker(c, vote, func(it *meeting.Item) request.Request {
 		placed := c.Meeting.EventToPlace(vote.Under(it.ID))
 		if it == c.Meeting.RunningItem() {

@@ -23,11 +23,11 @@ func WithGrantors(m *meeting.Meeting, bodies []meeting.Body, newItems ...meeting
 		return bodies
 	}
 
-	for _, t := range after.Elections {
-		was, wanted := requestInHeading(m, m.Election(t.ID)), requestInHeading(after, t)
-		if t.VerbForAwardResult() == was && wanted != was {
+	for _, e := range after.Elections {
+		was, wanted := requestInHeading(m, m.Election(e.ID)), requestInHeading(after, e)
+		if e.VerbForAwardResult() == was && wanted != was {
 			bodies = append(slices.Clip(bodies), meeting.EventsJoined{},
-				meeting.VerbChosen{Election: t.ID, Verb: wanted})
+				meeting.VerbChosen{Election: e.ID, Verb: wanted})
 		}
 	}
 	return bodies
@@ -52,31 +52,31 @@ func mayChangeGrantor(m *meeting.Meeting, bodies []meeting.Body, newItems []meet
 	return slices.ContainsFunc(items, func(n meeting.NewItem) bool { return strings.Contains(n.Name, " tặng ") })
 }
 
-// requestInHeading returns the words such as "đề nghị Bộ trưởng tặng" in the heading above the award t, which
+// requestInHeading returns the words such as "đề nghị Bộ trưởng tặng" in the heading above the award e, which
 // may be nil. It returns "" if there are none, if the award's name has a grantor, or for a State award. The heading
 // must have the award's whole name, once, after those words.
-func requestInHeading(m *meeting.Meeting, t *meeting.Election) string {
-	if t == nil || !t.IsAward() || meeting.GrantorOf(t.OnPaper(), "") != meeting.ByAddressee {
+func requestInHeading(m *meeting.Meeting, e *meeting.Election) string {
+	if e == nil || !e.IsAward() || meeting.GrantorOf(e.OnPaper(), "") != meeting.ByAddressee {
 		return ""
 	}
-	it := m.Item(m.ItemForElection(t.ID))
+	it := m.Item(m.ItemForElection(e.ID))
 	if it == nil || m.OutermostConfidentialItem(it.ID) != nil {
 		return ""
 	}
 
 	parts := strings.Split(strings.ReplaceAll(it.Name, "Đề nghị ", "đề nghị "), "đề nghị ")
-	hasOwnGrantor := strings.Contains(t.OnPaper(), " của ") || strings.Contains(t.OnPaper(), " tặng ")
-	if hasOwnGrantor || strings.Count(it.Name, t.Name) != 1 {
+	hasOwnGrantor := strings.Contains(e.OnPaper(), " của ") || strings.Contains(e.OnPaper(), " tặng ")
+	if hasOwnGrantor || strings.Count(it.Name, e.Name) != 1 {
 		return ""
 	}
 	for _, request := range parts[1:] {
 		grantor, awards, _ := strings.Cut(request, " tặng ")
 		awards, _, _ = strings.Cut(awards, ";")
 		awards, _, _ = strings.Cut(awards, " tặng ")
-		if !isGrantor(grantor) || !strings.Contains(awards, t.Name) {
+		if !isGrantor(grantor) || !strings.Contains(awards, e.Name) {
 			continue
 		}
-		if strings.Contains(awards, "danh hiệu "+t.Name) {
+		if strings.Contains(awards, "danh hiệu "+e.Name) {
 			return "đề nghị " + grantor + " tặng danh hiệu"
 		}
 		return "đề nghị " + grantor + " tặng"

@@ -44,35 +44,35 @@ func WithRevisedElections(m *meeting.Meeting, bodies []meeting.Body, answers map
 	}
 
 	for _, old := range m.Elections {
-		t := after.Election(old.ID)
-		if t == nil || after.LastRound(t) != nil || t.Rule.Quota != old.Rule.Quota || marksSeats(bodies, t) {
+		e := after.Election(old.ID)
+		if e == nil || after.LastRound(e) != nil || e.Rule.Quota != old.Rule.Quota || marksSeats(bodies, e) {
 			continue
 		}
 
-		now := readSeats(after, t)
+		now := readSeats(after, e)
 		isRevised := !now.equal(readSeats(m, old))
 		isInDoubt := old.HasSeatsInDoubt()
 		if isRevised {
-			isInDoubt = now.contradicts(t)
+			isInDoubt = now.contradicts(e)
 		}
 
 		switch seats, isAnswered := answers[old.Name]; {
-		case isAnswered && seats != t.Rule.Quota:
-			add(t.EventToSetSeats(seats))
-		case isAnswered && isInDoubt, !isInDoubt && t.HasSeatsInDoubt():
-			add(t.EventToKeepSeats())
-		case isInDoubt && !t.HasSeatsInDoubt():
-			add(t.EventToDoubtSeats())
+		case isAnswered && seats != e.Rule.Quota:
+			add(e.EventToSetSeats(seats))
+		case isAnswered && isInDoubt, !isInDoubt && e.HasSeatsInDoubt():
+			add(e.EventToKeepSeats())
+		case isInDoubt && !e.HasSeatsInDoubt():
+			add(e.EventToDoubtSeats())
 		}
 	}
 	return bodies
 }
 
-// marksSeats reports whether bodies already doubt or keep the seats of t.
-func marksSeats(bodies []meeting.Body, t *meeting.Election) bool {
+// marksSeats reports whether bodies already doubt or keep the seats of e.
+func marksSeats(bodies []meeting.Body, e *meeting.Election) bool {
 	return slices.ContainsFunc(bodies, func(b meeting.Body) bool {
 		marks, _ := b.(meeting.DefaultsMarked)
-		return marks.Of == t.ID
+		return marks.Of == e.ID
 	})
 }
 
@@ -82,16 +82,16 @@ type seatsReading struct {
 	unused []int // see UnusedSeats
 }
 
-// readSeats returns the reading for t. It is zero if t has no item, or grades every candidate.
-func readSeats(m *meeting.Meeting, t *meeting.Election) (r seatsReading) {
-	it := m.Item(m.ItemForElection(t.ID))
-	if it == nil || t.GivesEveryCandidateAGrade() {
+// readSeats returns the reading for e. It is zero if e has no item, or grades every candidate.
+func readSeats(m *meeting.Meeting, e *meeting.Election) (r seatsReading) {
+	it := m.Item(m.ItemForElection(e.ID))
+	if it == nil || e.GivesEveryCandidateAGrade() {
 		return r
 	}
 
-	others := slices.DeleteFunc(slices.Clone(m.Plan()), func(p meeting.PlanRow) bool { return p.Election == t.ID })
+	others := slices.DeleteFunc(slices.Clone(m.Plan()), func(p meeting.PlanRow) bool { return p.Election == e.ID })
 	titles := TitlesOf(m, it)
-	r.seats, _ = ProposeSeats(m, others, meeting.PlanRow{Offer: NameAsIn(titles, t.Name)}, titles)
+	r.seats, _ = ProposeSeats(m, others, meeting.PlanRow{Offer: NameAsIn(titles, e.Name)}, titles)
 	if r.seats > 0 {
 		r.unused = UnusedSeats(m, m.Plan(), it.ID, it.Name)
 	}
@@ -102,25 +102,25 @@ func (r seatsReading) equal(other seatsReading) bool {
 	return r.seats == other.seats && slices.Equal(r.unused, other.unused)
 }
 
-func (r seatsReading) contradicts(t *meeting.Election) bool {
-	return r.seats > 0 && (r.seats != t.Rule.Quota || len(r.unused) > 0)
+func (r seatsReading) contradicts(e *meeting.Election) bool {
+	return r.seats > 0 && (r.seats != e.Rule.Quota || len(r.unused) > 0)
 }
 
-// SeatsToConfirm returns the seats to propose for t: those of its heading if its own are in doubt.
-func SeatsToConfirm(m *meeting.Meeting, t *meeting.Election) int {
-	if !t.HasSeatsInDoubt() {
-		return t.Rule.Quota
+// SeatsToConfirm returns the seats to propose for e: those of its heading if its own are in doubt.
+func SeatsToConfirm(m *meeting.Meeting, e *meeting.Election) int {
+	if !e.HasSeatsInDoubt() {
+		return e.Rule.Quota
 	}
-	return cmp.Or(readSeats(m, t).seats, t.Rule.Quota)
+	return cmp.Or(readSeats(m, e).seats, e.Rule.Quota)
 }
 
 // AskForSeatsInDoubt returns the request that asks for the seats of the first election under the item that has
 // them in doubt. It does nothing if there is none.
 func AskForSeatsInDoubt(item meeting.ID) ui.WithContext {
 	return func(c *ui.Context) request.Request {
-		for _, t := range c.Meeting.Elections {
-			if t.HasSeatsInDoubt() && c.Meeting.ItemForElection(t.ID) == item && !c.IsPast {
-				return ui.OpenDialog{Dialog: SampleSeatsForm(c, t)}
+		for _, e := range c.Meeting.Elections {
+			if e.HasSeatsInDoubt() && c.Meeting.ItemForElection(e.ID) == item && !c.IsPast {
+				return ui.OpenDialog{Dialog: SampleSeatsForm(c, e)}
 			}
 		}
 		return nil

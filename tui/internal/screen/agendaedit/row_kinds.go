@@ -60,9 +60,9 @@ func OwnType(p meeting.ItemType) meeting.ItemType {
 // types that m does not use, but not the scores: a meeting starts to use them by adding a row.
 func PossibleBusiness(m *meeting.Meeting) (all []meeting.PlanRow) {
 	for _, itemType := range []meeting.ItemType{meeting.Balloting, meeting.Nomination} {
-		for _, t := range m.Elections {
-			if itemType == meeting.Balloting || t.From == "" {
-				all = append(all, meeting.PlanRow{Type: itemType, Election: t.ID})
+		for _, e := range m.Elections {
+			if itemType == meeting.Balloting || e.From == "" {
+				all = append(all, meeting.PlanRow{Type: itemType, Election: e.ID})
 			}
 		}
 	}

@@ -30,10 +30,10 @@ func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
 // then has one vote, the elections that have not begun count heads too.
 func weightingEvents(c *ui.Context, w meeting.Weighting) []meeting.Body {
 	bodies := []meeting.Body{meeting.VotesWeighted{Weighting: w}}
-	for _, t := range c.Meeting.Elections {
-		byHeads := meeting.ElectionChanged{NewElection: t.NewElection}
+	for _, e := range c.Meeting.Elections {
+		byHeads := meeting.ElectionChanged{NewElection: e.NewElection}
 		byHeads.Rule.Weighted = false
-		if w.Measure == meeting.OneVoteEach && t.Rule.Weighted && c.Meeting.Check(byHeads, c.Now) == nil {
+		if w.Measure == meeting.OneVoteEach && e.Rule.Weighted && c.Meeting.Check(byHeads, c.Now) == nil {
 			bodies = append(bodies, byHeads)
 		}
 	}

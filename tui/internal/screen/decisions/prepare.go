@@ -15,7 +15,7 @@ import (
 // AwaitsHeads reports whether an item that has not begun is to announce next year's
 // heads. It reports false if the meeting elects its head.
 func AwaitsHeads(m *meeting.Meeting) bool {
-	elects := slices.ContainsFunc(m.Elections, func(t *meeting.Election) bool { return t.Office == meeting.HeadOffice })
+	elects := slices.ContainsFunc(m.Elections, func(e *meeting.Election) bool { return e.Office == meeting.HeadOffice })
 	return m.Heads == nil && !elects && awaitsItem(m, meeting.NewHeads)
 }
 

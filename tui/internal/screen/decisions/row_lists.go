@@ -38,8 +38,8 @@ func (d *Screen) actionList(c *ui.Context) ui.RowList {
 	return ui.RowList{
 		Question: text.AskWhichOne, Len: len(actions), Selected: d.actionCursor.Index,
 		Option: func(i int) dialog.Option {
-			d := actions[i]
-			return dialog.Option{Label: d.Text, Keywords: d.Owner, PrivateDetail: d.Owner}
+			a := actions[i]
+			return dialog.Option{Label: a.Text, Keywords: a.Owner, PrivateDetail: a.Owner}
 		},
 		Actions: func(i int) []ui.Action {
 			return ui.RowActions((&Screen{actionCursor: ui.Cursor{Index: i}}).actionCommands(c))

@@ -20,8 +20,8 @@ func factCountLine(c *ui.Context) string {
 			decisions++
 		}
 	}
-	for _, d := range c.Meeting.Actions {
-		if d.Origin == "" && !d.Pledge {
+	for _, a := range c.Meeting.Actions {
+		if a.Origin == "" && !a.Pledge {
 			actions++
 		}
 	}

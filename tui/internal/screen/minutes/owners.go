@@ -9,9 +9,9 @@ import (
 // order of the minutes. It returns nil once the minutes are signed.
 func ActionsWithoutOwner(c *ui.Context) (actions []*meeting.Action) {
 	byKey := map[meeting.EntryKey]*meeting.Action{}
-	for _, d := range c.Meeting.Actions {
-		if d.Own() && d.Owner == "" && !d.Done {
-			byKey[meeting.ActionKey(d.ID)] = d
+	for _, a := range c.Meeting.Actions {
+		if a.Own() && a.Owner == "" && !a.Done {
+			byKey[meeting.ActionKey(a.ID)] = a
 		}
 	}
 	if len(byKey) == 0 || c.CheckMinutesEditable() != nil {

@@ -15,19 +15,19 @@ import (
 // elections share a combined ballot paper. It returns nil if fewer than two
 // could, or the meeting has closed.
 func CombinedPaperActions(c *ui.Context) []ui.Action {
-	elections := slices.DeleteFunc(slices.Clone(c.Meeting.Elections), func(t *meeting.Election) bool {
-		return !c.Meeting.MayShare(t)
+	elections := slices.DeleteFunc(slices.Clone(c.Meeting.Elections), func(e *meeting.Election) bool {
+		return !c.Meeting.MayShare(e)
 	})
 	if len(elections) < 2 || c.Meeting.Phase() == meeting.Ended {
 		return nil
 	}
 	return []ui.Action{ui.DialogAction(nil, text.CombinedPaperChoose, nil, func() dialog.Dialog {
 		// Until the user has chosen, all elections are ticked.
-		anyShared := slices.ContainsFunc(elections, func(t *meeting.Election) bool { return t.Shared })
+		anyShared := slices.ContainsFunc(elections, func(e *meeting.Election) bool { return e.Shared })
 		group := dialog.Group{Name: text.CombinedPaperWhich}
-		for _, t := range elections {
-			group.Items = append(group.Items, t.Name)
-			group.Checked = append(group.Checked, t.Shared || !anyShared)
+		for _, e := range elections {
+			group.Items = append(group.Items, e.Name)
+			group.Checked = append(group.Checked, e.Shared || !anyShared)
 		}
 		return dialog.NewChecks(name.Capitalise(c.T(text.CombinedPaperChoose.Label)), []dialog.Group{group},
 			func(ticked []dialog.Group) request.Request {
@@ -46,10 +46,10 @@ func combinedPaperRequest(c *ui.Context, elections []*meeting.Election, selected
 		notice.Text = name.Capitalise(c.T(text.CombinedPaperOrOwn[false])) + "."
 	}
 	var bodies []meeting.Body
-	for i, t := range elections {
-		changed := t.NewElection
+	for i, e := range elections {
+		changed := e.NewElection
 		changed.Shared = selected[i] && n > 1
-		if changed.Shared != t.Shared {
+		if changed.Shared != e.Shared {
 			bodies = append(bodies, meeting.ElectionChanged{NewElection: changed})
 		}
 	}

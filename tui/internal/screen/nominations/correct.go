@@ -12,18 +12,18 @@ import (
 
 // Subject implements [ui.SubjectScreen].
 func (n *Screen) Subject(c *ui.Context) ui.Subject {
-	t := ui.OrZero(n.SelectedElection(c.Meeting))
-	if n.cursor.Index >= len(t.Nominees) {
-		return ui.Subject{Election: t.ID}
+	e := ui.OrZero(n.SelectedElection(c.Meeting))
+	if n.cursor.Index >= len(e.Nominees) {
+		return ui.Subject{Election: e.ID}
 	}
-	return ui.Subject{Election: t.ID, ID: t.Nominees[n.cursor.Index].ID}
+	return ui.Subject{Election: e.ID, ID: e.Nominees[n.cursor.Index].ID}
 }
 
-// RuleForm returns the form for the election t, starting at its pass mark. It leaves out the
+// RuleForm returns the form for the election e, starting at its pass mark. It leaves out the
 // way of voting, because the entries of a count depend on that.
-func RuleForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
-	c = c.About(t)
-	questions := foldDetails(c, t.NewElection, ElectionQuestions(c, t.NewElection))
+func RuleForm(c *ui.Context, e *meeting.Election) dialog.Dialog {
+	c = c.About(e)
+	questions := foldDetails(c, e.NewElection, ElectionQuestions(c, e.NewElection))
 	omitted := []text.FieldID{text.SeatsField, text.MethodField, text.MarkingField, text.SealedField}
 	for i := range questions {
 		questions[i].SkipInitialFocus = i < ui.QuestionIndex(questions, text.ThresholdField)
@@ -32,8 +32,8 @@ func RuleForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
 		}
 	}
 	clearSourceOfChangedRule(questions)
-	return dialog.NewForm(t.Name, ui.FormFields(questions), c.Explain, func(values []string) (request.Request, error) {
-		changed, err := parseChangedAnswers(questions, values, t.NewElection)
+	return dialog.NewForm(e.Name, ui.FormFields(questions), c.Explain, func(values []string) (request.Request, error) {
+		changed, err := parseChangedAnswers(questions, values, e.NewElection)
 		if err != nil {
 			return nil, err
 		}

@@ -16,22 +16,22 @@ import (
 // ElectionQuestion is a question about an election or award.
 type ElectionQuestion = ui.Question[meeting.NewElection]
 
-// electionForm returns a form that edits the election or award t and its voting
-// rule. If t is nil, the form adds a new one.
-func electionForm(c *ui.Context, t *meeting.Election) *dialog.Form {
-	return electionFormAt(c, t, meeting.PlanRow{Item: c.Meeting.ItemForElection(ui.OrZero(t).ID)})
+// electionForm returns a form that edits the election or award e and its voting
+// rule. If e is nil, the form adds a new one.
+func electionForm(c *ui.Context, e *meeting.Election) *dialog.Form {
+	return electionFormAt(c, e, meeting.PlanRow{Item: c.Meeting.ItemForElection(ui.OrZero(e).ID)})
 }
 
 // electionFormAt is like electionForm, but proposes the item that vote gives.
-func electionFormAt(c *ui.Context, t *meeting.Election, vote meeting.PlanRow) *dialog.Form {
-	item := newItemQuestion(c, vote, t == nil)
+func electionFormAt(c *ui.Context, e *meeting.Election, vote meeting.PlanRow) *dialog.Form {
+	item := newItemQuestion(c, vote, e == nil)
 	item.proposesMethod = true
-	if t == nil {
+	if e == nil {
 		n := proposedElection(c, vote.Item)
 		n.Rule = MajorityUnder(c.Meeting, vote.Item).ForElection().On(n.Rule)
 		return filledElectionForm(c, nil, n, "", item)
 	}
-	return filledElectionForm(c, t, t.NewElection, t.VerbForAwardResult(), item)
+	return filledElectionForm(c, e, e.NewElection, e.VerbForAwardResult(), item)
 }
 
 // proposedElection returns the initial answers for a new election or award under the item.
@@ -60,7 +60,7 @@ func proposedElection(c *ui.Context, item meeting.ID) meeting.NewElection {
 
 // filledElectionForm is like electionForm, but starts with the answers n, the verb of an award and the item.
 func filledElectionForm(
-	c *ui.Context, t *meeting.Election, n meeting.NewElection, awardVerb string, item itemQuestion,
+	c *ui.Context, e *meeting.Election, n meeting.NewElection, awardVerb string, item itemQuestion,
 ) *dialog.Form {
 	questions := ElectionQuestions(c, n)
 	if c.Meeting.IsWeighted() || n.Rule.Weighted {
@@ -68,11 +68,11 @@ func filledElectionForm(
 	}
 
 	// The verb is recorded in an event of its own, so its question stores nothing.
-	verb := ui.FieldQuestion(newAwardVerbField(c, t), func(*meeting.NewElection, string) error { return nil })
+	verb := ui.FieldQuestion(newAwardVerbField(c, e), func(*meeting.NewElection, string) error { return nil })
 	verb.Value, verb.UnderMore = awardVerb, true
 	questions = append(questions, item.followingName(c.Meeting, *findQuestion(questions, text.ElectionNameField)))
 	questions = foldDetails(c, n, questions)
-	showProposals(c, t, questions, verb)
+	showProposals(c, e, questions, verb)
 	clearSourceOfChangedRule(questions)
 
 	// These fields hold a proposal even while they are hidden.
@@ -97,15 +97,15 @@ func filledElectionForm(
 		}
 		answer.Rule = answer.Rule.Contested()
 
-		if t == nil {
+		if e == nil {
 			answer.Office = office(values)
 		}
 		seats := findQuestion(questions, text.SeatsField)
 		if seats.Text(values) == "" && answer.Office != meeting.Award {
 			return answer, seats.Refuse(&meeting.Refusal{Why: meeting.ErrEmpty}) // only an award may have none
 		}
-		answer = withGrantor(t, answer, grantor(values), verb.Text(values))
-		if t == nil {
+		answer = withGrantor(e, answer, grantor(values), verb.Text(values))
+		if e == nil {
 			return answer.FittedToBallotType().WithRecipients(), nil
 		}
 		return withRecipientsAfterRenaming(n, answer.FittedToBallotType()), nil
@@ -117,7 +117,7 @@ func filledElectionForm(
 	}
 
 	fields, name, notice := ui.FormFields(append(questions, verb)), text.ElectionEdit, ""
-	if t == nil {
+	if e == nil {
 		name, notice = text.ElectionAdd, c.CursorItemNotice()
 	}
 
@@ -125,7 +125,7 @@ func filledElectionForm(
 		answer, _ := parse(values) // the saved rule replaces an invalid one
 		return ui.OpenDialog{Dialog: savedRulePicker(c, func(p meeting.NamedRule) (request.Request, string) {
 			item.Value, item.proposesMethod = item.Text(values), false
-			form := func() dialog.Dialog { return filledElectionForm(c, t, p.On(answer), verb.Text(values), item) }
+			form := func() dialog.Dialog { return filledElectionForm(c, e, p.On(answer), verb.Text(values), item) }
 			return ui.BuildDialog(form), ""
 		})}
 	}
@@ -135,7 +135,7 @@ func filledElectionForm(
 		if err != nil {
 			return nil, err
 		}
-		save, err := recordElection(c, t, answer, verb.Text(values))
+		save, err := recordElection(c, e, answer, verb.Text(values))
 		return item.record(c, values, answer, save, err)
 	}).WithSubject(notice).WithHandover(savedRuleKey, chooseSavedRule).WithCommand(savedRuleKey,
 		text.NamedRulePick.Label)
@@ -175,8 +175,8 @@ func clearSourceOfChangedRule(questions []ElectionQuestion) {
 // the meeting type suggests. modelElection returns nil if there is none.
 func modelElection(c *ui.Context) *meeting.NewElection {
 	var models []meeting.NewElection
-	for _, t := range c.Meeting.Elections {
-		models = append(models, t.NewElection)
+	for _, e := range c.Meeting.Elections {
+		models = append(models, e.NewElection)
 	}
 	if len(models) == 0 {
 		for _, typical := range c.Meeting.TypicalElections() {
@@ -195,13 +195,13 @@ func modelElection(c *ui.Context) *meeting.NewElection {
 // last one listed. It ignores choices between options, and returns nil if there is none.
 func latestElection(m *meeting.Meeting) *meeting.Election {
 	for _, r := range slices.Backward(m.Rounds) {
-		if t := m.Election(r.Election); t != nil && !t.IsChoice() {
-			return t
+		if e := m.Election(r.Election); e != nil && !e.IsChoice() {
+			return e
 		}
 	}
-	for _, t := range slices.Backward(m.Elections) {
-		if !t.IsChoice() {
-			return t
+	for _, e := range slices.Backward(m.Elections) {
+		if !e.IsChoice() {
+			return e
 		}
 	}
 	return nil
@@ -214,27 +214,27 @@ func asksForOffice(c *ui.Context) bool {
 	return c.Settings.Persons && c.Locale.Lang() == lang.Vietnamese
 }
 
-// recordElection returns a request that changes t to n, or adds n if t is nil. If n is
+// recordElection returns a request that changes e to n, or adds n if e is nil. If n is
 // an award, the request also sets its verb.
-func recordElection(c *ui.Context, t *meeting.Election, n meeting.NewElection, verb string) (request.Request, error) {
+func recordElection(c *ui.Context, e *meeting.Election, n meeting.NewElection, verb string) (request.Request, error) {
 	var body meeting.Body = meeting.ElectionChanged{NewElection: n}
-	if t == nil {
+	if e == nil {
 		body = meeting.ElectionAdded{NewElection: n}
 	}
 	if n.Office != meeting.Award {
 		return c.CheckedRecord(body)
 	}
-	return recordWithVerb(c, t, body, meeting.VerbChosen{Election: n.ID, Verb: verb})
+	return recordWithVerb(c, e, body, meeting.VerbChosen{Election: n.ID, Verb: verb})
 }
 
 // recordWithVerb returns a request that records body, which adds or changes the
-// award t, and then its verb if that has changed. t is nil for a new award.
+// award e, and then its verb if that has changed. e is nil for a new award.
 func recordWithVerb(
-	c *ui.Context, t *meeting.Election, body meeting.Body, chosen meeting.VerbChosen,
+	c *ui.Context, e *meeting.Election, body meeting.Body, chosen meeting.VerbChosen,
 ) (request.Request, error) {
 	record, err := c.CheckedRecord(body)
 	switch {
-	case chosen.Verb == t.VerbForAwardResult():
+	case chosen.Verb == e.VerbForAwardResult():
 		return record, err
 	case errors.Is(err, meeting.ErrNoChange):
 		return c.CheckedRecord(chosen)
@@ -249,9 +249,9 @@ func recordWithVerb(
 // unchanged if the user chose that setting explicitly, or if the new name
 // suggests neither.
 func withRecipientsAfterRenaming(old, edited meeting.NewElection) meeting.NewElection {
-	derive := func(t meeting.NewElection) meeting.NewElection {
-		t.For = ""
-		return t.WithRecipients()
+	derive := func(e meeting.NewElection) meeting.NewElection {
+		e.For = ""
+		return e.WithRecipients()
 	}
 	wasImplied, renamed := edited.For == old.For && old.For == derive(old).For, derive(edited)
 	if wasImplied && (renamed.For == meeting.Individuals || renamed.For == meeting.Collectives) {
@@ -263,8 +263,8 @@ func withRecipientsAfterRenaming(old, edited meeting.NewElection) meeting.NewEle
 // followsAward reports whether n is an award that is listed after another award,
 // or is about to be.
 func followsAward(m *meeting.Meeting, n meeting.NewElection) bool {
-	first := slices.IndexFunc(m.Elections, func(t *meeting.Election) bool {
-		return t.IsAward() && !t.GivesEveryCandidateAGrade()
+	first := slices.IndexFunc(m.Elections, func(e *meeting.Election) bool {
+		return e.IsAward() && !e.GivesEveryCandidateAGrade()
 	})
 	isNewOrAward := n.For != meeting.Options && (n.Name == "" || n.Office == meeting.Award)
 	return isNewOrAward && first >= 0 && m.Elections[first].ID != n.ID
@@ -290,10 +290,10 @@ func foldDetails(c *ui.Context, n meeting.NewElection, questions []ElectionQuest
 	return append(plain, ui.UnderMore(details...)...)
 }
 
-// canEditElectionFunc returns a check of whether the election or award t can still be
+// canEditElectionFunc returns a check of whether the election or award e can still be
 // edited. The check returns nil if it can, and otherwise the reason.
-func canEditElectionFunc(c *ui.Context, t *meeting.Election) func() error {
-	changed := t.NewElection
+func canEditElectionFunc(c *ui.Context, e *meeting.Election) func() error {
+	changed := e.NewElection
 	changed.Name += "." // an event that changes nothing would be refused for that reason
 	return c.CheckFunc(meeting.ElectionChanged{NewElection: changed})
 }

@@ -62,8 +62,8 @@ func thenAskForResult(
 			save.Then = then[1:] // resultForm replaces the question for a nominee; see recordPost
 		}
 		return save.AndThen(ui.WithContext(func(c *ui.Context) request.Request {
-			if t := c.Meeting.Election(added.ID); t != nil && t.From == "" && !t.GivesEveryCandidateAGrade() {
-				return ui.OpenDialog{Dialog: resultForm(c, t)}
+			if e := c.Meeting.Election(added.ID); e != nil && e.From == "" && !e.GivesEveryCandidateAGrade() {
+				return ui.OpenDialog{Dialog: resultForm(c, e)}
 			}
 			return nil
 		}))
@@ -224,9 +224,9 @@ func (q itemQuestion) recordUnder(
 		return q.recordUnderNewItem(c, n, ui.RecordedBy(save))
 	}
 	offer := offerNamed(m, n.Name).Offer
-	placed, t := m.EventToPlaceElection(n.ID, item, offer), m.Election(n.ID)
-	switch isUnmoved := t != nil && item == q.vote.Item && offer == ""; {
-	case m.HasOpenAgenda(), isUnmoved && (m.StoresPlan() || t.Name == n.Name):
+	placed, e := m.EventToPlaceElection(n.ID, item, offer), m.Election(n.ID)
+	switch isUnmoved := e != nil && item == q.vote.Item && offer == ""; {
+	case m.HasOpenAgenda(), isUnmoved && (m.StoresPlan() || e.Name == n.Name):
 		return save, err
 	case isUnmoved: // a plan that is not stored would follow the new name
 		placed = m.EventToPlace()
@@ -240,7 +240,7 @@ func (q itemQuestion) recordUnder(
 	}
 
 	isLive := m.Phase() == meeting.Running && m.StoresPlan() && !c.IsPast
-	isPost := t == nil && n.Office != meeting.Award && n.From == ""
+	isPost := e == nil && n.Office != meeting.Award && n.From == ""
 	isUnderRunningItem := m.RunningItem() != nil && item == m.RunningItem().ID
 	if isLive && isPost && offer == "" && isUnderRunningItem {
 		return recordPost(c, n.ID, record, placed), nil

@@ -10,17 +10,17 @@ import (
 // An election stores the majority that its heading proposes. It keeps that majority if the heading is
 // reworded, or if it moves to another item. This file traces such a majority to its heading.
 
-// formerMajority returns the share that t has, if any heading above t ever proposed it. Otherwise it
+// formerMajority returns the share that e has, if any heading above e ever proposed it. Otherwise it
 // returns the zero Majority.
-func formerMajority(m *meeting.Meeting, t *meeting.Election) Majority {
-	items := itemsEverAbove(m, t)
+func formerMajority(m *meeting.Meeting, e *meeting.Election) Majority {
+	items := itemsEverAbove(m, e)
 	for _, s := range slices.Backward(m.InForce()) {
 		for _, w := range wordingsIn(s.Body) {
 			if !items[w.item] {
 				continue
 			}
 			x := Majority{heading.ShareOf(m.Info.Locale.Language, w.heading, w.lines)}.ForElection()
-			if x.IsStated() && x.IsMetBy(t.Rule.Rule) {
+			if x.IsStated() && x.IsMetBy(e.Rule.Rule) {
 				return x
 			}
 		}
@@ -28,8 +28,8 @@ func formerMajority(m *meeting.Meeting, t *meeting.Election) Majority {
 	return Majority{}
 }
 
-// itemsEverAbove returns the set of the items under which t has been placed, and of their parents.
-func itemsEverAbove(m *meeting.Meeting, t *meeting.Election) map[meeting.ID]bool {
+// itemsEverAbove returns the set of the items under which e has been placed, and of their parents.
+func itemsEverAbove(m *meeting.Meeting, e *meeting.Election) map[meeting.ID]bool {
 	items := map[meeting.ID]bool{}
 	add := func(id meeting.ID) {
 		items[id] = true // even if the item has been removed
@@ -38,11 +38,11 @@ func itemsEverAbove(m *meeting.Meeting, t *meeting.Election) map[meeting.ID]bool
 		}
 	}
 
-	add(m.ItemForElection(t.ID))
+	add(m.ItemForElection(e.ID))
 	for _, s := range m.InForce() {
 		placed, _ := s.Body.(meeting.BusinessPlaced)
 		for _, row := range placed.Rows {
-			if row.Election == t.ID && row.Type == meeting.Balloting {
+			if row.Election == e.ID && row.Type == meeting.Balloting {
 				add(row.Item)
 			}
 		}

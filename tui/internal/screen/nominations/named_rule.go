@@ -81,20 +81,20 @@ func formatVoteShareNeededToWin(f widget.Frame, votingRule meeting.NamedRule) st
 const savedRuleKey = "ctrl+r"
 
 // chooseVotingRuleAction returns the UI action that lets the user pick a built-in
-// or saved voting rule for the election or award t.
-func chooseVotingRuleAction(c *ui.Context, t *meeting.Election) ui.Action {
-	return ui.DialogAction([]string{savedRuleKey}, text.NamedRulePick, canEditElectionFunc(c, t),
-		func() dialog.Dialog { return votingRulePresetPicker(c, t) })
+// or saved voting rule for the election or award e.
+func chooseVotingRuleAction(c *ui.Context, e *meeting.Election) ui.Action {
+	return ui.DialogAction([]string{savedRuleKey}, text.NamedRulePick, canEditElectionFunc(c, e),
+		func() dialog.Dialog { return votingRulePresetPicker(c, e) })
 }
 
 // votingRulePresetPicker returns a dialog in which the user chooses a
-// ready-made voting rule for the election or award t. A message then lists the
+// ready-made voting rule for the election or award e. A message then lists the
 // settings that changed.
-func votingRulePresetPicker(c *ui.Context, t *meeting.Election) dialog.Dialog {
+func votingRulePresetPicker(c *ui.Context, e *meeting.Election) dialog.Dialog {
 	return savedRulePicker(c, func(p meeting.NamedRule) (request.Request, string) {
-		applied := p.On(t.NewElection)
+		applied := p.On(e.NewElection)
 		body := meeting.ElectionChanged{NewElection: applied}
-		changes := t.Name + "\n\n" + strings.Join(describeElectionChanges(c, t.NewElection, applied), "\n")
+		changes := e.Name + "\n\n" + strings.Join(describeElectionChanges(c, e.NewElection, applied), "\n")
 		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.NamedRuleApplied, p.Name), changes)}
 		return ui.RecordOf(body).AndThen(report), c.RefusalText(body)
 	})
@@ -118,20 +118,20 @@ func savedRulePicker(c *ui.Context, choose func(meeting.NamedRule) (request.Requ
 }
 
 // saveVotingRulePresetAction returns the action that saves the voting rule of the
-// election or award t under a name, so that other elections and meetings can
+// election or award e under a name, so that other elections and meetings can
 // reuse it.
-func saveVotingRulePresetAction(c *ui.Context, t *meeting.Election) ui.Action {
+func saveVotingRulePresetAction(c *ui.Context, e *meeting.Election) ui.Action {
 	return ui.DialogAction([]string{"ctrl+k"}, text.NamedRuleSave, nil, func() dialog.Dialog {
 		field := dialog.Field{Label: text.NamedRuleName, Value: c.Meeting.Info.Organisation}
 		return c.FieldForm(c.T(text.NamedRuleSave.Label), field, func(name string) (request.Request, error) {
 			if name == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
-			rule := t.Rule
+			rule := e.Rule
 			if ballot.DefinitionOf(rule.Rule).ShowsQuestionInRuleForm(ballot.AskSeats) {
 				rule.Quota, rule.Marks = 0, 0 // these differ from one election to the next
 			}
-			return ui.SaveNamedRule{NamedRule: meeting.NamedRule{Name: name, Rule: rule, Ceiling: t.Ceiling}}, nil
+			return ui.SaveNamedRule{NamedRule: meeting.NamedRule{Name: name, Rule: rule, Ceiling: e.Ceiling}}, nil
 		})
 	})
 }

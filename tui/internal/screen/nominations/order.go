@@ -11,26 +11,26 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// orderActions returns the actions that put the nominees for t in the order of the ballot paper. It
+// orderActions returns the actions that put the nominees for e in the order of the ballot paper. It
 // returns nil if there are fewer than two.
-func (n *Screen) orderActions(c *ui.Context, t *meeting.Election) []ui.Action {
-	if len(t.Nominees) < 2 {
+func (n *Screen) orderActions(c *ui.Context, e *meeting.Election) []ui.Action {
+	if len(e.Nominees) < 2 {
 		return nil
 	}
 
-	selected := t.Nominees[n.cursor.Index]
+	selected := e.Nominees[n.cursor.Index]
 	moveBefore := func(before meeting.ID) meeting.Body {
-		others := slices.Delete(slices.Clone(t.Nominees), n.cursor.Index, n.cursor.Index+1)
+		others := slices.Delete(slices.Clone(e.Nominees), n.cursor.Index, n.cursor.Index+1)
 		at := slices.IndexFunc(others, func(x *meeting.Nominee) bool { return x.ID == before })
 		if at < 0 {
 			at = len(others)
 		}
-		return orderedEvent(t, slices.Insert(others, at, selected))
+		return orderedEvent(e, slices.Insert(others, at, selected))
 	}
-	moves := n.cursor.ReorderActions(c, text.NomineeRows, c.Meeting.NomineeName(selected), len(t.Nominees),
-		func(i int) meeting.ID { return t.Nominees[i].ID }, moveBefore)
+	moves := n.cursor.ReorderActions(c, text.NomineeRows, c.Meeting.NomineeName(selected), len(e.Nominees),
+		func(i int) meeting.ID { return e.Nominees[i].ID }, moveBefore)
 
-	sorted := func() meeting.Body { return orderedEvent(t, alphabetically(c.Meeting, t)) }
+	sorted := func() meeting.Body { return orderedEvent(e, alphabetically(c.Meeting, e)) }
 	return append(moves, ui.Action{
 		Command: text.NomineesSort, RecordsAtOnce: true,
 		DisabledReason: func() error { return c.CheckFunc(sorted())() },
@@ -38,19 +38,19 @@ func (n *Screen) orderActions(c *ui.Context, t *meeting.Election) []ui.Action {
 	})
 }
 
-func orderedEvent(t *meeting.Election, nominees []*meeting.Nominee) meeting.NomineesOrdered {
-	b := meeting.NomineesOrdered{Election: t.ID}
+func orderedEvent(e *meeting.Election, nominees []*meeting.Nominee) meeting.NomineesOrdered {
+	b := meeting.NomineesOrdered{Election: e.ID}
 	for _, x := range nominees {
 		b.Nominees = append(b.Nominees, x.ID)
 	}
 	return b
 }
 
-// alphabetically returns the nominees for t in alphabetical order. People go by their last word, which
+// alphabetically returns the nominees for e in alphabetical order. People go by their last word, which
 // is a Vietnamese given name or an English surname. Organisations go by their first.
-func alphabetically(m *meeting.Meeting, t *meeting.Election) []*meeting.Nominee {
-	areOrganisations := t.Recipients() == meeting.Collectives
-	if slices.ContainsFunc(t.Nominees, func(x *meeting.Nominee) bool { return x.Unit != "" }) {
+func alphabetically(m *meeting.Meeting, e *meeting.Election) []*meeting.Nominee {
+	areOrganisations := e.Recipients() == meeting.Collectives
+	if slices.ContainsFunc(e.Nominees, func(x *meeting.Nominee) bool { return x.Unit != "" }) {
 		areOrganisations = !m.Info.Settings.Persons
 	}
 	compare := name.Compare
@@ -62,7 +62,7 @@ func alphabetically(m *meeting.Meeting, t *meeting.Election) []*meeting.Nominee 
 		withoutOffice, _, _ := strings.Cut(name.Bare(m.NomineeName(x)), ",")
 		return withoutOffice
 	}
-	return slices.SortedStableFunc(slices.Values(t.Nominees), func(a, b *meeting.Nominee) int {
+	return slices.SortedStableFunc(slices.Values(e.Nominees), func(a, b *meeting.Nominee) int {
 		return compare(bare(a), bare(b))
 	})
 }

@@ -15,16 +15,16 @@ import (
 )
 
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted
-// list for t.
-func nomineeListForm(c *ui.Context, t *meeting.Election, rows []string) dialog.Dialog {
+// list for e.
+func nomineeListForm(c *ui.Context, e *meeting.Election, rows []string) dialog.Dialog {
 	var list reading
-	title := c.T(text.Nominate.Label) + ": " + t.Name
+	title := c.T(text.Nominate.Label) + ": " + e.Name
 	form := people.NameListForm(c, title, rows, func(lines []string) []meeting.Body {
 		list = nomineesOfLines(c, lines)
-		return nominationsOf(c, t, list)
+		return nominationsOf(c, e, list)
 	})
 
-	form.ConfirmWith(func(all request.Request) request.Request { return askAboutBallotLine(c, t, list, all) })
+	form.ConfirmWith(func(all request.Request) request.Request { return askAboutBallotLine(c, e, list, all) })
 	return form.WithWarningFunc(people.MemberListWarning(c, nominatedMemberFunc(c.Meeting)))
 }
 

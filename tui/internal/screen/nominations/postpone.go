@@ -14,8 +14,8 @@ import (
 // PostponeOptions returns the option that postpones the selected election, another, or all that
 // are still to be decided. It returns nil if there are none.
 func PostponeOptions(c *ui.Context, selected *meeting.Election) []dialog.Option {
-	pending := slices.DeleteFunc(c.Meeting.ElectionsInUse(), func(t *meeting.Election) bool {
-		return checkPostponable(c, t) != nil || c.Meeting.IsPostponedOrSkipped(t)
+	pending := slices.DeleteFunc(c.Meeting.ElectionsInUse(), func(e *meeting.Election) bool {
+		return checkPostponable(c, e) != nil || c.Meeting.IsPostponedOrSkipped(e)
 	})
 	if len(pending) == 0 {
 		return nil
@@ -26,18 +26,18 @@ func PostponeOptions(c *ui.Context, selected *meeting.Election) []dialog.Option 
 	}}
 }
 
-// checkPostponable returns the reason why t cannot be postponed, or nil if it can.
-func checkPostponable(c *ui.Context, t *meeting.Election) error {
-	return c.CheckFunc(meeting.ElectionsPostponed{ID: "probe", Elections: []meeting.ID{t.ID}})()
+// checkPostponable returns the reason why e cannot be postponed, or nil if it can.
+func checkPostponable(c *ui.Context, e *meeting.Election) error {
+	return c.CheckFunc(meeting.ElectionsPostponed{ID: "probe", Elections: []meeting.ID{e.ID}})()
 }
 
-// postponementActions returns the command that cancels the postponement of t, or nil if it has none.
-func postponementActions(c *ui.Context, t *meeting.Election) []ui.Action {
-	if t.Postponement == nil || !c.Meeting.Signing.IsZero() {
+// postponementActions returns the command that cancels the postponement of e, or nil if it has none.
+func postponementActions(c *ui.Context, e *meeting.Election) []ui.Action {
+	if e.Postponement == nil || !c.Meeting.Signing.IsZero() {
 		return nil
 	}
-	label := c.Literal(text.ElectionResume.Label, t.Name)
-	return []ui.Action{c.RecordAction(nil, text.AdHoc(label), meeting.PostponementRemoved{Election: t.ID})}
+	label := c.Literal(text.ElectionResume.Label, e.Name)
+	return []ui.Action{c.RecordAction(nil, text.AdHoc(label), meeting.PostponementRemoved{Election: e.ID})}
 }
 
 // postponeForm returns a form that asks which of the pending elections is
@@ -53,11 +53,11 @@ func postponeForm(c *ui.Context, pending []*meeting.Election, selected *meeting.
 	if len(pending) > 1 {
 		choices = append(choices, nil)
 	}
-	label := func(t *meeting.Election) string {
-		if t == nil {
+	label := func(e *meeting.Election) string {
+		if e == nil {
 			return c.T(text.AllRemainingElections)
 		}
-		return t.Name
+		return e.Name
 	}
 
 	hint := ""
@@ -66,7 +66,7 @@ func postponeForm(c *ui.Context, pending []*meeting.Election, selected *meeting.
 	}
 	questions := []ui.Question[answers]{
 		ui.TargetQuestion(text.PostponedElection, hint, choices, selected, label,
-			func(a *answers, t *meeting.Election) { a.election = t }),
+			func(a *answers, e *meeting.Election) { a.election = e }),
 		ui.TextFieldQuestion(dialog.Field{Label: text.Reason, Hint: c.T(text.PostponementHint), Private: true},
 			func(a *answers) *string { return &a.reason }),
 	}
@@ -80,8 +80,8 @@ func postponeForm(c *ui.Context, pending []*meeting.Election, selected *meeting.
 		b := meeting.ElectionsPostponed{
 			ID: id, Item: c.Meeting.SectionForPostponement(chosen[0]).AgendaItemID(), Reason: a.reason,
 		}
-		for _, t := range chosen {
-			b.Elections = append(b.Elections, t.ID)
+		for _, e := range chosen {
+			b.Elections = append(b.Elections, e.ID)
 		}
 		return b, nil
 	}, reportPostponement(id))
@@ -91,8 +91,8 @@ func postponeForm(c *ui.Context, pending []*meeting.Election, selected *meeting.
 // postponement with the given ID, once it is recorded.
 func reportPostponement(id meeting.ID) ui.WithContext {
 	return func(c *ui.Context) request.Request {
-		at := slices.IndexFunc(c.Meeting.Elections, func(t *meeting.Election) bool {
-			return ui.OrZero(t.Postponement).ID == id
+		at := slices.IndexFunc(c.Meeting.Elections, func(e *meeting.Election) bool {
+			return ui.OrZero(e.Postponement).ID == id
 		})
 		if at < 0 { // another computer has cancelled it
 			return nil

@@ -17,35 +17,35 @@ import (
 // isRejection reports whether n is words such as "Re-open nominations".
 func isRejection(n meeting.Nominee) bool { return rejection.Is(n.Name) }
 
-// ballotLineRows returns a row for each line that rejects every candidate for t. A row adds that line to
+// ballotLineRows returns a row for each line that rejects every candidate for e. A row adds that line to
 // the ballot paper, and nominates the real names in list. The result is nil if list has only real names.
-func ballotLineRows(c *ui.Context, t *meeting.Election, list reading) (rows []dialog.Option) {
+func ballotLineRows(c *ui.Context, e *meeting.Election, list reading) (rows []dialog.Option) {
 	if !slices.ContainsFunc(list, isRejection) {
 		return nil
 	}
 
-	standing := c.Meeting.Candidates(t)
+	standing := c.Meeting.Candidates(e)
 	list = slices.DeleteFunc(slices.Clone(list), func(n meeting.Nominee) bool {
 		return isRejection(n) || (n.Unit != "" && isCandidate(standing, n.Unit))
 	})
 	for _, nobody := range meeting.Nobodies() {
-		rows = append(rows, ballotLineRow(c, t, nobody, list))
+		rows = append(rows, ballotLineRow(c, e, nobody, list))
 	}
 	return rows
 }
 
-// ballotLineRow returns the row that adds the line nobody to the ballot paper of t, and nominates list.
-func ballotLineRow(c *ui.Context, t *meeting.Election, nobody meeting.Nobody, list reading) dialog.Option {
+// ballotLineRow returns the row that adds the line nobody to the ballot paper of e, and nominates list.
+func ballotLineRow(c *ui.Context, e *meeting.Election, nobody meeting.Nobody, list reading) dialog.Option {
 	label := c.T(text.BallotLineAdd, nobody.Name())
-	row := dialog.Option{Label: label, Effect: label + ".", Result: resumeNominating(t.ID)}
+	row := dialog.Option{Label: label, Effect: label + ".", Result: resumeNominating(e.ID)}
 
 	var bodies []meeting.Body
 	if len(list) > 0 {
 		row.Label = c.T(text.BallotLineWithNames, nobody.Name())
-		bodies = nominationsOf(c, t, list)
+		bodies = nominationsOf(c, e, list)
 	}
-	if t.Rule.Nobody != nobody {
-		changed := meeting.ElectionChanged{NewElection: t.NewElection}
+	if e.Rule.Nobody != nobody {
+		changed := meeting.ElectionChanged{NewElection: e.NewElection}
 		changed.Rule.Nobody = nobody
 		bodies = append(bodies, changed)
 	}
@@ -60,10 +60,10 @@ func ballotLineRow(c *ui.Context, t *meeting.Election, nobody meeting.Nobody, li
 	return row
 }
 
-// askAboutBallotLine returns nominateAll, which nominates the pasted list for t. If list has words that reject every
+// askAboutBallotLine returns nominateAll, which nominates the pasted list for e. If list has words that reject every
 // candidate, it returns the question what they mean instead.
-func askAboutBallotLine(c *ui.Context, t *meeting.Election, list reading, nominateAll request.Request) request.Request {
-	answers := ballotLineRows(c, t, list)
+func askAboutBallotLine(c *ui.Context, e *meeting.Election, list reading, nominateAll request.Request) request.Request {
+	answers := ballotLineRows(c, e, list)
 	if answers == nil {
 		return nominateAll
 	}

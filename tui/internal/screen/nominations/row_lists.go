@@ -26,10 +26,10 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 	}
 
 	var rows []nomination
-	others := slices.DeleteFunc(slices.Clone(n.elections(m)), func(t *meeting.Election) bool { return t == selected })
-	for _, t := range slices.Insert(others, 0, selected) {
-		for i := range t.Nominees {
-			rows = append(rows, nomination{t, i})
+	others := slices.DeleteFunc(slices.Clone(n.elections(m)), func(e *meeting.Election) bool { return e == selected })
+	for _, e := range slices.Insert(others, 0, selected) {
+		for i := range e.Nominees {
+			rows = append(rows, nomination{e, i})
 		}
 	}
 
@@ -56,16 +56,16 @@ func (n *Screen) RowLists(c *ui.Context) []ui.RowList {
 
 // actionsOnNominee returns the actions that concern only the nomination n.
 func actionsOnNominee(c *ui.Context, n nomination) []ui.Action {
-	t, nominee := n.election, n.nominee()
-	eligibility := eligibilityActions(c, t, nominee)
-	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nominee.ID }) {
+	e, nominee := n.election, n.nominee()
+	eligibility := eligibilityActions(c, e, nominee)
+	if slices.ContainsFunc(c.Meeting.Winners(e), func(w meeting.Candidate) bool { return w.ID == nominee.ID }) {
 		// A winner can only decline, for which each election has a command.
 		withdraws := func(a ui.Action) bool { return a.Command == text.NomineeWithdraw }
 		eligibility = slices.DeleteFunc(eligibility, withdraws)
 	}
-	return ui.ActionsAbout(t, slices.Concat(
-		[]ui.Action{editNominationAction(c, t, nominee), removeNominationAction(c, t, nominee)},
+	return ui.ActionsAbout(e, slices.Concat(
+		[]ui.Action{editNominationAction(c, e, nominee), removeNominationAction(c, e, nominee)},
 		eligibility,
-		ui.RowActions((&Screen{cursor: ui.Cursor{Index: n.index}}).orderActions(c, t)),
+		ui.RowActions((&Screen{cursor: ui.Cursor{Index: n.index}}).orderActions(c, e)),
 	))
 }

@@ -6,16 +6,16 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// nobodyStoodAction returns the action that records that nobody stood for t, or
+// nobodyStoodAction returns the action that records that nobody stood for e, or
 // removes that note. It has a key only if there is no nominee for the key to
 // withdraw.
-func nobodyStoodAction(c *ui.Context, t *meeting.Election) ui.Action {
+func nobodyStoodAction(c *ui.Context, e *meeting.Election) ui.Action {
 	var keys []string
-	if len(t.Nominees) == 0 {
+	if len(e.Nominees) == 0 {
 		keys = []string{"-"}
 	}
-	if c.Meeting.Vacancy(t) != nil {
-		return c.RecordAction(keys, text.NobodyStoodRemove, meeting.VacancyNoted{Election: t.ID})
+	if c.Meeting.Vacancy(e) != nil {
+		return c.RecordAction(keys, text.NobodyStoodRemove, meeting.VacancyNoted{Election: e.ID})
 	}
-	return c.RecordAction(keys, text.NobodyStood, meeting.VacancyNoted{Election: t.ID, NobodyStood: true})
+	return c.RecordAction(keys, text.NobodyStood, meeting.VacancyNoted{Election: e.ID, NobodyStood: true})
 }

@@ -108,8 +108,8 @@ func lateChair(m *meeting.Meeting) *meeting.Unit {
 		return nil
 	}
 
-	hasElectedChair := func(t *meeting.Election) bool {
-		return len(m.Wins(t)) == 1 && electsChair(m, t) && !isForNextYear(m, t)
+	hasElectedChair := func(e *meeting.Election) bool {
+		return len(m.Wins(e)) == 1 && electsChair(m, e) && !isForNextYear(m, e)
 	}
 	if slices.ContainsFunc(m.Elections, hasElectedChair) {
 		return nil
@@ -170,9 +170,9 @@ func movedAt(u *meeting.Unit) time.Time { return u.Moves[len(u.Moves)-1].At }
 // electedChair returns the winner of the last election for the chair. It returns nil if there is
 // none, or if the winner is not in the room, or presides and signs already.
 func electedChair(m *meeting.Meeting) *meeting.Win {
-	for _, t := range slices.Backward(m.Elections) {
-		wins := m.Wins(t)
-		if len(wins) != 1 || !electsChair(m, t) || isForNextYear(m, t) {
+	for _, e := range slices.Backward(m.Elections) {
+		wins := m.Wins(e)
+		if len(wins) != 1 || !electsChair(m, e) || isForNextYear(m, e) {
 			continue
 		}
 
@@ -203,24 +203,24 @@ func wonAt(win *meeting.Win) time.Time {
 	return win.Round.Ended
 }
 
-// electsChair reports whether the winner of t may be expected to preside.
-func electsChair(m *meeting.Meeting, t *meeting.Election) bool {
-	heading := ui.OrZero(m.Item(m.ItemForElection(t.ID))).Name
-	isLater := name.HasPhrase(name.Search, t.Name+" "+heading, "chair elect", "president elect")
+// electsChair reports whether the winner of e may be expected to preside.
+func electsChair(m *meeting.Meeting, e *meeting.Election) bool {
+	heading := ui.OrZero(m.Item(m.ItemForElection(e.ID))).Name
+	isLater := name.HasPhrase(name.Search, e.Name+" "+heading, "chair elect", "president elect")
 
 	switch {
-	case t.Office == meeting.Award, t.Rule.Quota > 1, isLater:
+	case e.Office == meeting.Award, e.Rule.Quota > 1, isLater:
 		return false
-	case name.HasPhrase(name.Search, t.Name, "chủ tọa", "chủ trì"):
-		return !name.HasPhrase(name.Search, t.Name, "phó chủ tọa", "phó chủ trì")
+	case name.HasPhrase(name.Search, e.Name, "chủ tọa", "chủ trì"):
+		return !name.HasPhrase(name.Search, e.Name, "phó chủ tọa", "phó chủ trì")
 	case !m.Info.Settings.Persons: // a cluster elects the head of the following year
 		return false
 	}
 
-	if !name.HasPhrase(name.Search, t.Name, chairTitles...) {
-		return t.Office == meeting.HeadOffice // a club's "Captain"
+	if !name.HasPhrase(name.Search, e.Name, chairTitles...) {
+		return e.Office == meeting.HeadOffice // a club's "Captain"
 	}
-	return !namesOtherBody(m, t.Name)
+	return !namesOtherBody(m, e.Name)
 }
 
 var chairTitles = []string{"chair", "chairman", "chairwoman", "chairperson", "president", "mayor", "chủ tịch"}
@@ -238,12 +238,12 @@ func namesOtherBody(m *meeting.Meeting, election string, allowed ...string) bool
 	})
 }
 
-// isForNextYear reports whether the name of t or of its item refers to next year, as
+// isForNextYear reports whether the name of e or of its item refers to next year, as
 // "Chair for 2031" does in 2030. A term such as "2030-2031" has already begun, and so does not
 // count.
-func isForNextYear(m *meeting.Meeting, t *meeting.Election) bool {
-	words, year := t.Name, m.Info.Start.In(m.Info.Locale.Zone()).Year()
-	if it := m.Item(m.ItemForElection(t.ID)); it != nil {
+func isForNextYear(m *meeting.Meeting, e *meeting.Election) bool {
+	words, year := e.Name, m.Info.Start.In(m.Info.Locale.Zone()).Year()
+	if it := m.Item(m.ItemForElection(e.ID)); it != nil {
 		words += " " + it.Name
 	}
 

@@ -60,9 +60,9 @@ func Action(f widget.Frame, a *minutebook.Action) widget.Preview {
 	s.fact(text.ActionDue, text.FormatISODate(m.Info.Locale, a.Due))
 	s.fact(text.BookOrigin, a.Origin)
 	s.gap()
-	for _, d := range m.Actions {
-		if d.ID == a.ID {
-			s.Lines = append(s.Lines, Item(f, m, d.Item).Lines...)
+	for _, action := range m.Actions {
+		if action.ID == a.ID {
+			s.Lines = append(s.Lines, Item(f, m, action.Item).Lines...)
 		}
 	}
 	return s.Preview

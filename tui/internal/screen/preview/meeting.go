@@ -140,8 +140,8 @@ func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found sear
 
 // isEntryOf reports whether the entry of m with the given key reports what was found.
 func isEntryOf(m *meeting.Meeting, key meeting.EntryKey, found search.Finding) bool {
-	if t := m.Election(found.Election); t != nil && m.LastRound(t) != nil {
-		return key == meeting.VoteKey(m.LastRound(t).ID)
+	if e := m.Election(found.Election); e != nil && m.LastRound(e) != nil {
+		return key == meeting.VoteKey(m.LastRound(e).ID)
 	}
 	return key == found.Entry || key == meeting.SpeechKey(found.ID) || key == meeting.DecisionKey(found.ID)
 }

@@ -38,8 +38,8 @@ func turnout(f widget.Frame, m *meeting.Meeting) string {
 // openActions returns the styled number of the actions of m that are not done.
 func openActions(f widget.Frame, m *meeting.Meeting) string {
 	open := 0
-	for _, d := range m.Actions {
-		if !d.Done {
+	for _, a := range m.Actions {
+		if !a.Done {
 			open++
 		}
 	}

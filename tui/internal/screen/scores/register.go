@@ -20,8 +20,8 @@ import (
 // award. It includes those that were struck off.
 func allRegistrations(m *meeting.Meeting) []*meeting.Registration {
 	var out []*meeting.Registration
-	for _, t := range m.Elections {
-		out = append(out, m.Registrations(t.ID)...)
+	for _, e := range m.Elections {
+		out = append(out, m.Registrations(e.ID)...)
 	}
 	return out
 }
@@ -35,20 +35,20 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 			return registrationLabel(c.Meeting, r)
 		}))
 
-	t := s.selectedAward(c, entries)
-	if t == nil {
+	e := s.selectedAward(c, entries)
+	if e == nil {
 		add := ui.Action{
 			Keys: []string{"+"}, Command: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoElections),
 		}
 		return append([]ui.Action{add}, moves...)
 	}
 
-	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Election: t.ID, Name: "?"}}}
+	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Election: e.ID, Name: "?"}}}
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.RegisterAdd, c.CheckFunc(probe), func() dialog.Dialog {
-			return registrationForm(c, t)
+			return registrationForm(c, e)
 		}),
-		registerAllMembersAction(c, t),
+		registerAllMembersAction(c, e),
 	}
 	if len(entries) == 0 {
 		return append(actions, moves...)
@@ -101,10 +101,10 @@ func previousStrikeOffReasons(m *meeting.Meeting) []string {
 }
 
 // registerAllMembersAction returns the action that registers every member that
-// is not yet registered for the award t.
-func registerAllMembersAction(c *ui.Context, t *meeting.Election) ui.Action {
+// is not yet registered for the award e.
+func registerAllMembersAction(c *ui.Context, e *meeting.Election) ui.Action {
 	registered := map[meeting.ID]bool{}
-	for _, r := range c.Meeting.Registrations(t.ID) {
+	for _, r := range c.Meeting.Registrations(e.ID) {
 		if r.Name == "" {
 			registered[r.Unit] = true
 		}
@@ -119,7 +119,7 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Election) ui.Action {
 		var b meeting.Registered
 		for _, u := range unregistered {
 			b.Registrations = append(b.Registrations,
-				meeting.NewRegistration{ID: c.NewID(), Election: t.ID, Unit: u.ID})
+				meeting.NewRegistration{ID: c.NewID(), Election: e.ID, Unit: u.ID})
 		}
 		return ui.RecordOf(b)
 	}}
@@ -127,16 +127,16 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Election) ui.Action {
 		a.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
 	} else {
 		a.DisabledReason = c.CheckFunc(meeting.Registered{
-			Registrations: []meeting.NewRegistration{{ID: "probe", Election: t.ID, Unit: unregistered[0].ID}},
+			Registrations: []meeting.NewRegistration{{ID: "probe", Election: e.ID, Unit: unregistered[0].ID}},
 		})
 	}
 	return a
 }
 
 // registrationForm returns a form that registers people or teams of a member
-// organisation for an award. The award t is preselected. If no names are
+// organisation for an award. The award e is preselected. If no names are
 // entered, the form registers the member itself.
-func registrationForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
+func registrationForm(c *ui.Context, e *meeting.Election) dialog.Dialog {
 	type answers struct {
 		award         meeting.ID
 		member, names string
@@ -148,8 +148,8 @@ func registrationForm(c *ui.Context, t *meeting.Election) dialog.Dialog {
 		Hint: c.T(text.RegisterHint),
 	}
 	questions := []ui.Question[answers]{
-		ui.ChoiceQuestion(text.ElectionNameLabel, "", awards, t, func(t *meeting.Election) string { return t.Name },
-			func(a *answers, t *meeting.Election) { a.award = t.ID }),
+		ui.ChoiceQuestion(text.ElectionNameLabel, "", awards, e, func(e *meeting.Election) string { return e.Name },
+			func(a *answers, e *meeting.Election) { a.award = e.ID }),
 		ui.TextFieldQuestion(dialog.Field{Label: text.RegisterUnit, Names: dialog.Names{Known: who.Members(c.Meeting)}},
 			func(a *answers) *string { return &a.member }),
 		ui.TextFieldQuestion(namesField, func(a *answers) *string { return &a.names }),
@@ -203,8 +203,8 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(entries) == 0 {
 		return c.EmptyPage(p, text.RegisterNone)
 	}
-	t := s.selectedAward(c, entries)
-	funnel := widget.NewPassage(widget.Strong.Span(t.Name + ": " + formatRegisterSummary(c, c.Meeting.Funnel(t.ID))))
+	e := s.selectedAward(c, entries)
+	funnel := widget.NewPassage(widget.Strong.Span(e.Name + ": " + formatRegisterSummary(c, c.Meeting.Funnel(e.ID))))
 	if len(c.Meeting.Elections) > 1 {
 		w := c.Meeting.WholeFunnel()
 		whole := c.T(text.FunnelWhole, len(c.Meeting.Elections),

@@ -18,20 +18,20 @@ type StartVote struct {
 // IsRequest implements [request.Request].
 func (StartVote) IsRequest() {}
 
-// About returns a context whose texts suit t, which may be nil; see [widget.Frame.About].
-func (c *Context) About(t *meeting.Election) *Context {
-	if t.IsChoice() == c.IsAboutChoice() {
+// About returns a context whose texts suit e, which may be nil; see [widget.Frame.About].
+func (c *Context) About(e *meeting.Election) *Context {
+	if e.IsChoice() == c.IsAboutChoice() {
 		return c
 	}
 	about := *c
-	about.Frame = c.Frame.About(t)
+	about.Frame = c.Frame.About(e)
 	return &about
 }
 
-// ActionsAbout gives actions the labels that suit t, which may be nil. It returns actions.
-func ActionsAbout(t *meeting.Election, actions []Action) []Action {
+// ActionsAbout gives actions the labels that suit e, which may be nil. It returns actions.
+func ActionsAbout(e *meeting.Election, actions []Action) []Action {
 	for i := range actions {
-		actions[i].isAboutChoice = t.IsChoice()
+		actions[i].isAboutChoice = e.IsChoice()
 	}
 	return actions
 }
@@ -47,12 +47,12 @@ func hasOnlyChoicesAtHand(m *meeting.Meeting, otherwise []*meeting.Election) boo
 
 	var elections []*meeting.Election
 	for _, p := range m.BusinessUnder(m.CurrentItem()) {
-		if t := m.Election(p.Election); t != nil {
-			elections = append(elections, t)
+		if e := m.Election(p.Election); e != nil {
+			elections = append(elections, e)
 		}
 	}
 	if elections == nil {
 		elections = otherwise
 	}
-	return elections != nil && !slices.ContainsFunc(elections, func(t *meeting.Election) bool { return !t.IsChoice() })
+	return elections != nil && !slices.ContainsFunc(elections, func(e *meeting.Election) bool { return !e.IsChoice() })
 }

@@ -18,19 +18,19 @@ func CanAnnounceLater(m *meeting.Meeting, r *meeting.Round) bool {
 	return isBallot && r.Reopened == nil && m.NextItem() != nil && !m.HasOpenAgenda()
 }
 
-// plansLaterResult reports whether an item that has yet to begin has a row for the result of t.
+// plansLaterResult reports whether an item that has yet to begin has a row for the result of e.
 // A row that names no election is only a guess. It is enough to hide a count, but not to delay a result.
-func plansLaterResult(m *meeting.Meeting, t *meeting.Election) bool {
+func plansLaterResult(m *meeting.Meeting, e *meeting.Election) bool {
 	return slices.ContainsFunc(m.Plan(), func(p meeting.PlanRow) bool {
-		announces := p.Type == meeting.Announcing && (p.Election == t.ID || p.Election == "")
+		announces := p.Type == meeting.Announcing && (p.Election == e.ID || p.Election == "")
 		return announces && m.Item(p.Item) != nil && m.IsWaiting(m.Item(p.Item))
 	})
 }
 
-// proposesHiddenCount reports whether to hide the count of t, although the secretary usually shows
+// proposesHiddenCount reports whether to hide the count of e, although the secretary usually shows
 // every ballot paper. The room would otherwise know the winners before they are announced.
-func proposesHiddenCount(c *ui.Context, t *meeting.Election) bool {
-	return c.HasProjector && c.CountVisibility == roomview.EveryPaper && plansLaterResult(c.Meeting, t)
+func proposesHiddenCount(c *ui.Context, e *meeting.Election) bool {
+	return c.HasProjector && c.CountVisibility == roomview.EveryPaper && plansLaterResult(c.Meeting, e)
 }
 
 // offeringLater returns the question whether to declare r, with the answer that leaves it for later.

@@ -14,16 +14,16 @@ import (
 
 // combinedPaperQuestion returns a question with two choices. The default puts
 // all the given elections on one combined ballot paper. The other opens a vote
-// on the election t alone.
+// on the election e alone.
 func combinedPaperQuestion(
-	c *ui.Context, t *meeting.Election, elections []*meeting.Election,
+	c *ui.Context, e *meeting.Election, elections []*meeting.Election,
 ) ui.Question[startAnswers] {
 	names := slice.Map(elections, func(o *meeting.Election) string { return o.Name })
 	label := func(combined bool) string {
 		if combined {
 			return c.T(text.CombinedPaperHeading, len(elections))
 		}
-		return c.T(text.CombinedPaperAlone, t.Name)
+		return c.T(text.CombinedPaperAlone, e.Name)
 	}
 	q := ui.ChoiceQuestion(text.CombinedPaperLabel, "", []bool{true, false}, true, label,
 		func(a *startAnswers, combined bool) { a.combined = combined })
@@ -35,8 +35,8 @@ func combinedPaperQuestion(
 // of the given elections, all on one ballot paper. The first vote gets the given ID.
 func combinedPaperOpenedEvent(c *ui.Context, id meeting.ID, elections []*meeting.Election) meeting.RoundOpened {
 	body := meeting.RoundOpened{ID: id, Election: elections[0].ID}
-	for _, t := range elections[1:] {
-		body.With = append(body.With, meeting.RoundOpened{ID: c.NewID(), Election: t.ID})
+	for _, e := range elections[1:] {
+		body.With = append(body.With, meeting.RoundOpened{ID: c.NewID(), Election: e.ID})
 	}
 	return body
 }

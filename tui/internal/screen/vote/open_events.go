@@ -24,27 +24,27 @@ func (a startAnswers) usesCombinedPaper() bool { return a.combined && a.Rule.Met
 // start returns the request that starts the vote, or that asks for the result if no vote is held. The
 // requests in then are handled once the vote has opened.
 func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Request, error) {
-	t := c.Meeting.Election(a.ID)
+	e := c.Meeting.Election(a.ID)
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: a.round}
 	switch {
-	case t == nil: // another machine has removed it
+	case e == nil: // another machine has removed it
 		return nil, &meeting.Refusal{Why: meeting.ErrUnknown, Details: []any{a.Name}}
 	case a.Rule.Method == winnersOnly:
-		winners := nominations.RecordWinnersWithoutCountAction(c, t)
+		winners := nominations.RecordWinnersWithoutCountAction(c, e)
 		return winners.Do(), winners.Err()
 	case a.Rule.Method == unopposed:
-		return c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Election: t.ID}, show)
+		return c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Election: e.ID}, show)
 	}
-	changes, notice := a.ruleEvents(c, t)
+	changes, notice := a.ruleEvents(c, e)
 	if a.Rule.Method.Secret() {
 		changes = append(changes, a.tellerEvents(c)...)
 	}
-	opening, err := a.openingEvents(c, t, changes)
+	opening, err := a.openingEvents(c, e, changes)
 	if err != nil {
 		return nil, err
 	}
 	next := request.Batch{show, notice, request.Batch(then)}
-	isForThisVoteOnly := a.visibility == roomview.PaperCountOnly && proposesHiddenCount(c, t)
+	isForThisVoteOnly := a.visibility == roomview.PaperCountOnly && proposesHiddenCount(c, e)
 	if a.Rule.Method.Secret() && !isForThisVoteOnly {
 		next = append(next, ui.SetCountVisibility{Visibility: a.visibility})
 	}
@@ -63,34 +63,34 @@ func (a startAnswers) tellerEvents(c *ui.Context) []meeting.Body {
 	return []meeting.Body{meeting.OfficerAdded{Officer: teller}}
 }
 
-// elections returns the elections on the ballot paper of t.
-func (a startAnswers) elections(c *ui.Context, t *meeting.Election) []*meeting.Election {
-	if combined := c.Meeting.SheetOf(t); combined != nil && a.usesCombinedPaper() {
+// elections returns the elections on the ballot paper of e.
+func (a startAnswers) elections(c *ui.Context, e *meeting.Election) []*meeting.Election {
+	if combined := c.Meeting.SheetOf(e); combined != nil && a.usesCombinedPaper() {
 		return combined
 	}
-	return []*meeting.Election{t}
+	return []*meeting.Election{e}
 }
 
-// ruleEvents returns the event payloads that make the ballot paper of t final. They close a list
+// ruleEvents returns the event payloads that make the ballot paper of e final. They close a list
 // that came from another vote, and store the choices in the rule, unless the method needs another
 // base than the rule's. notice reports a change by
 // [meeting.Rule.Contested], and is otherwise nil.
-func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Election) (bodies []meeting.Body, notice request.Request) {
-	for _, t := range c.Meeting.Elections {
-		if n := a.withChosenBase(c, t); n.Rule.Base != t.Rule.Base {
+func (a startAnswers) ruleEvents(c *ui.Context, e *meeting.Election) (bodies []meeting.Body, notice request.Request) {
+	for _, e := range c.Meeting.Elections {
+		if n := a.withChosenBase(c, e); n.Rule.Base != e.Rule.Base {
 			bodies = append(bodies, meeting.ElectionChanged{NewElection: n})
 		}
 	}
 
-	for _, t := range a.elections(c, t) {
-		if !t.Closed && t.From != "" {
-			bodies = append(bodies, meeting.NominationsClosed{Election: t.ID})
+	for _, e := range a.elections(c, e) {
+		if !e.Closed && e.From != "" {
+			bodies = append(bodies, meeting.NominationsClosed{Election: e.ID})
 		}
-		changed := a.withChosenBase(c, t)
+		changed := a.withChosenBase(c, e)
 		before := changed.Rule
 		if !a.usesCombinedPaper() {
 			changed.Rule.Nobody = ""
-			if allowsNobody(t.Rule, a.Rule.Method) {
+			if allowsNobody(e.Rule, a.Rule.Method) {
 				changed.Rule.Nobody = a.Rule.Nobody
 			}
 			if planned := nominations.WithMethod(changed.Rule, a.Rule.Method); isValid(planned) {
@@ -98,12 +98,12 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Election) (bodies []m
 			}
 		}
 		changed.Rule = changed.Rule.Contested()
-		if reflect.DeepEqual(changed.Rule, before) || !canChangeRule(c, t) {
+		if reflect.DeepEqual(changed.Rule, before) || !canChangeRule(c, e) {
 			continue
 		}
 		bodies = append(bodies, meeting.ElectionChanged{NewElection: changed})
 		if changed.Rule.Base != before.Base {
-			notice = ui.Notify{Text: c.T(text.RuleContested, t.Name)}
+			notice = ui.Notify{Text: c.T(text.RuleContested, e.Name)}
 		}
 	}
 	return bodies, notice
@@ -112,9 +112,9 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Election) (bodies []m
 // isValid reports whether an election can have the given rule.
 func isValid(rule meeting.Rule) bool { _, err := rule.Fault(); return err == nil }
 
-// openingEvents returns the event payloads that open the vote on t, after the given changes.
+// openingEvents returns the event payloads that open the vote on e, after the given changes.
 func (a startAnswers) openingEvents(
-	c *ui.Context, t *meeting.Election, changes []meeting.Body,
+	c *ui.Context, e *meeting.Election, changes []meeting.Body,
 ) ([]meeting.Body, error) {
 	m := c.Meeting
 	if len(changes) > 0 {
@@ -123,7 +123,7 @@ func (a startAnswers) openingEvents(
 			return nil, err
 		}
 	}
-	opened := combinedPaperOpenedEvent(c, a.round, a.elections(c, t))
+	opened := combinedPaperOpenedEvent(c, a.round, a.elections(c, e))
 	opened.Reason = a.reason
 	if len(opened.With) == 0 {
 		opened = opened.By(m, a.Rule.Method)
@@ -195,17 +195,17 @@ func (a startAnswers) papersIssued(c *ui.Context, r *meeting.Round) (b meeting.P
 // export returns the request that saves the choices, exports the ballot papers and returns to
 // form. A further round has a ballot paper only once it has opened, so it is opened first.
 func (a startAnswers) export(c *ui.Context, form dialog.Dialog) request.Request {
-	t, export := c.Meeting.Election(a.ID), ui.ExportBallotPaper{Vote: a.ID}
+	e, export := c.Meeting.Election(a.ID), ui.ExportBallotPaper{Vote: a.ID}
 	var req request.Request
 	var err error
 	switch {
-	case t == nil || !a.Rule.Method.Secret():
+	case e == nil || !a.Rule.Method.Secret():
 		err = errNoBallotPapers
-	case c.Meeting.LastRound(t) != nil, c.Meeting.SheetOf(t) != nil && !a.combined:
+	case c.Meeting.LastRound(e) != nil, c.Meeting.SheetOf(e) != nil && !a.combined:
 		req, err = a.start(c, export)
 	default:
 		req = request.Batch{reopen(form), export}
-		if changes, _ := a.ruleEvents(c, t); len(changes) > 0 {
+		if changes, _ := a.ruleEvents(c, e); len(changes) > 0 {
 			req, err = c.RecordTogether(changes, req)
 		}
 	}

@@ -11,11 +11,11 @@ import (
 
 // This file has the part of the start form that asks for the ballot papers issued.
 
-// expectedBallot returns the vote on t as it would open by secret ballot, without written votes. It
+// expectedBallot returns the vote on e as it would open by secret ballot, without written votes. It
 // returns nil if no such vote can open.
-func (a startAnswers) expectedBallot(c *ui.Context, t *meeting.Election) *meeting.Round {
+func (a startAnswers) expectedBallot(c *ui.Context, e *meeting.Election) *meeting.Round {
 	if !a.Rule.Method.Secret() {
-		methods := possibleMethods(c, t)
+		methods := possibleMethods(c, e)
 		at := slices.IndexFunc(methods, meeting.Method.Secret)
 		if at < 0 {
 			return nil
@@ -26,9 +26,9 @@ func (a startAnswers) expectedBallot(c *ui.Context, t *meeting.Election) *meetin
 		a.teller.Name = "?" // the form asks for one
 	}
 
-	changes, _ := a.ruleEvents(c, t)
+	changes, _ := a.ruleEvents(c, e)
 	changes = append(changes, a.tellerEvents(c)...)
-	opening, err := a.openingEvents(c, t, changes)
+	opening, err := a.openingEvents(c, e, changes)
 	if err != nil {
 		return nil
 	}
@@ -39,17 +39,17 @@ func (a startAnswers) expectedBallot(c *ui.Context, t *meeting.Election) *meetin
 	return m.Round(a.round)
 }
 
-// issueQuestions returns the questions about the ballot papers issued for t. They propose the figures for
+// issueQuestions returns the questions about the ballot papers issued for e. They propose the figures for
 // expected, which may be nil. typedWritten finds the number of written votes among the form's values.
 func issueQuestions(
-	c *ui.Context, t *meeting.Election, expected *meeting.Round, typedWritten func(values []string) string,
+	c *ui.Context, e *meeting.Election, expected *meeting.Round, typedWritten func(values []string) string,
 ) []startQuestion {
 	proposed, hint := proposedPapers(c, expected, ""), c.T(text.IssuedLater)
 	if proposed != "" {
 		hint = c.T(text.IssuedEraseForLater)
 	}
 	voters := votersHint(c, "")
-	if voters != "" && !t.Rule.Weighted {
+	if voters != "" && !e.Rule.Weighted {
 		hint = voters + " " + hint
 	}
 
@@ -63,7 +63,7 @@ func issueQuestions(
 		}
 		return ""
 	})
-	if !t.Rule.Weighted {
+	if !e.Rule.Weighted {
 		return []startQuestion{issued}
 	}
 

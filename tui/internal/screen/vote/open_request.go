@@ -11,18 +11,18 @@ import (
 
 // Start returns the request that carries out r. If the vote cannot open, such as without a quorum, it says why.
 func Start(c *ui.Context, r ui.StartVote) request.Request {
-	t := c.Meeting.Election(r.Election)
-	if t == nil { // another machine has removed it
+	e := c.Meeting.Election(r.Election)
+	if e == nil { // another machine has removed it
 		return nil
 	}
-	if err := StartAction(c, t).Err(); err != nil {
+	if err := StartAction(c, e).Err(); err != nil {
 		return request.Error{Err: err}
 	}
-	if !r.IsMethodChosen || t.Rule.Method.Secret() {
-		return openStartForm(t, startForm(c, t, r.IsMethodChosen))
+	if !r.IsMethodChosen || e.Rule.Method.Secret() {
+		return openStartForm(e, startForm(c, e, r.IsMethodChosen))
 	}
 
-	answers := startAnswers{NewElection: t.NewElection, round: c.NewID()}
+	answers := startAnswers{NewElection: e.NewElection, round: c.NewID()}
 	start, err := answers.start(c, askForHands(answers.round))
 	if err != nil {
 		return request.Error{Err: err}
@@ -42,10 +42,10 @@ func askForHands(id meeting.ID) ui.WithContext {
 	}
 }
 
-// withMethodOfLastRound returns the rule of the choice t, with the method of its last round if that can be repeated.
-func withMethodOfLastRound(c *ui.Context, t *meeting.Election) meeting.Rule {
-	rule, last := t.Rule, c.Meeting.LastRound(t)
-	if last != nil && slices.Contains(possibleMethods(c, t), last.MethodForRepeatVote()) {
+// withMethodOfLastRound returns the rule of the choice e, with the method of its last round if that can be repeated.
+func withMethodOfLastRound(c *ui.Context, e *meeting.Election) meeting.Rule {
+	rule, last := e.Rule, c.Meeting.LastRound(e)
+	if last != nil && slices.Contains(possibleMethods(c, e), last.MethodForRepeatVote()) {
 		rule.Method = last.MethodForRepeatVote()
 	}
 	return rule

@@ -33,9 +33,9 @@ func AskWhichItemsTookPlace(
 	for _, it := range items {
 		group.Items = append(group.Items, it.Heading())
 	}
-	for _, t := range m.Elections { // a result that was entered under another item moves to its own
-		own := slices.Index(items, m.Item(m.ItemForElection(t.ID)))
-		if own >= 0 && m.LastRound(t) != nil && m.ItemAboutElection(meeting.Balloting, t) == "" {
+	for _, e := range m.Elections { // a result that was entered under another item moves to its own
+		own := slices.Index(items, m.Item(m.ItemForElection(e.ID)))
+		if own >= 0 && m.LastRound(e) != nil && m.ItemAboutElection(meeting.Balloting, e) == "" {
 			group.Checked[own] = true
 		}
 	}

@@ -44,7 +44,7 @@ func (w *Workspace) ScreenIntro() string {
 		w.Shows(ui.ScoresScreen) && len(m.Criteria) == 0:
 		return ""
 	case w.Shows(ui.NominationsScreen):
-		if t := w.Nominations.SelectedElection(m); t == nil || t.Closed || t.IsChoice() {
+		if e := w.Nominations.SelectedElection(m); e == nil || e.Closed || e.IsChoice() {
 			return ""
 		}
 	}

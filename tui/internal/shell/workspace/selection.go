@@ -25,8 +25,8 @@ func selectionFor(m *meeting.Meeting, id meeting.ID) VoteSelection {
 	if r := m.Round(cmp.Or(ui.OrZero(m.Decision(id)).Round, id)); r != nil {
 		return VoteSelection{r, m.Election(r.Election)}
 	}
-	if t := m.Election(id); t != nil {
-		return VoteSelection{m.LastRound(t), t}
+	if e := m.Election(id); e != nil {
+		return VoteSelection{m.LastRound(e), e}
 	}
 	return VoteSelection{}
 }
@@ -109,8 +109,8 @@ func (w *Workspace) SelectedItem(c *ui.Context) *meeting.Item {
 
 // SelectElectionInView makes the election in view, if there is one, the selected election of every screen.
 func (w *Workspace) SelectElectionInView(c *ui.Context) {
-	if t := w.VoteInView(c).Election; t != nil && w.Correction == nil {
-		w.Nominations.SelectElection(c.Meeting, t.ID)
+	if e := w.VoteInView(c).Election; e != nil && w.Correction == nil {
+		w.Nominations.SelectElection(c.Meeting, e.ID)
 		w.Nominations.Refresh(c)
 	}
 	w.shareElection(c)

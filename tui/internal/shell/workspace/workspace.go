@@ -170,8 +170,8 @@ func (w *Workspace) selectElectionOfNewItem(c *ui.Context) {
 		return
 	}
 	for _, p := range m.BusinessUnder(m.RunningItem()) {
-		if t := m.Election(p.Election); t != nil && m.LastRound(t) == nil && t.From == "" {
-			w.Nominations.SelectElection(m, t.ID)
+		if e := m.Election(p.Election); e != nil && m.LastRound(e) == nil && e.From == "" {
+			w.Nominations.SelectElection(m, e.ID)
 			w.Nominations.Refresh(c)
 			return
 		}

@@ -54,7 +54,7 @@ var nameBoxes = []nameBox{
 		name: "owner", table: "owners.txt", key: "f4",
 		open: func(s *story.Story) { s.Choose(text.ActionAdd).Press("Xyz").Answer(text.ActionOwner, "") },
 		stored: func(m *meeting.Meeting) string {
-			return ui.JoinNames(m.Actions, func(d *meeting.Action) string { return d.Owner })
+			return ui.JoinNames(m.Actions, func(a *meeting.Action) string { return a.Owner })
 		},
 	},
 }

@@ -146,9 +146,9 @@ func itemOfBusiness(m *meeting.Meeting) int {
 	for _, r := range m.Rounds {
 		item = r.Item
 	}
-	for _, t := range m.Elections {
-		if t.Name == "Xyz" {
-			item = m.ItemForElection(t.ID)
+	for _, e := range m.Elections {
+		if e.Name == "Xyz" {
+			item = m.ItemForElection(e.ID)
 		}
 	}
 	return 1 + slices.Index(m.Items, m.Item(item))

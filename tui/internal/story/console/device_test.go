@@ -56,8 +56,8 @@ func TestDevice_ShowsNoSecrets(t *testing.T) {
 func notesContainSecret(m *meeting.Meeting) bool {
 	return slices.ContainsFunc(m.Speeches,
 		func(s *meeting.Speech) bool { return strings.Contains(s.Note, storytest.Secret) }) ||
-		slices.ContainsFunc(m.Actions, func(d *meeting.Action) bool {
-			return strings.Contains(d.Text+d.Owner+d.Due+d.By+d.With+d.Origin, storytest.Secret)
+		slices.ContainsFunc(m.Actions, func(a *meeting.Action) bool {
+			return strings.Contains(a.Text+a.Owner+a.Due+a.By+a.With+a.Origin, storytest.Secret)
 		})
 }
 

@@ -60,7 +60,7 @@ func (c club) concealStaff() {
 
 func (c club) wantCarried(index int, words ...string) {
 	c.T.Helper()
-	has := func(d *meeting.Action, word string) bool { return strings.Contains(d.Text, word) }
+	has := func(a *meeting.Action, word string) bool { return strings.Contains(a.Text, word) }
 	carried := c.meeting(index).Carried()
 	c.Assert(slices.EqualFunc(carried, words, has), "the meeting carries %d actions, want %q", len(carried), words)
 }

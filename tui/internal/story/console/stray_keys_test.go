@@ -185,7 +185,7 @@ func TestRemovalKeys_ActOnRowThatMenuSelects(t *testing.T) {
 			return slice.Map(m.Elections[0].Nominees, m.NomineeName)
 		}},
 		"actions": {full, "6 left", "-", func(m *meeting.Meeting) []string {
-			return slice.Map(m.Actions, func(d *meeting.Action) string { return d.Text })
+			return slice.Map(m.Actions, func(a *meeting.Action) string { return a.Text })
 		}},
 		"criteria": {story.WithScores(story.Begun(5, 5))[:4], "8 right", "-", func(m *meeting.Meeting) []string {
 			return slice.Map(m.Criteria, func(c meeting.Criterion) string { return c.Name })

@@ -103,8 +103,8 @@ func (s secretary) election() (*meeting.Meeting, *meeting.Election) {
 }
 
 func (s secretary) lastRound() *meeting.Round {
-	m, t := s.election()
-	return m.LastRound(t)
+	m, e := s.election()
+	return m.LastRound(e)
 }
 
 // label returns the text as a row or an option shows it.
@@ -257,8 +257,8 @@ func (s secretary) enterPaper(r *meeting.Round, chosen []bool) {
 // nameWinners ticks those who have votes in v, in the list of winners without figures.
 func (s secretary) nameWinners(v vote) {
 	s.T.Helper()
-	m, t := s.election()
-	for _, candidate := range m.NextRoundCandidatesAndSeats(t).Candidates {
+	m, e := s.election()
+	for _, candidate := range m.NextRoundCandidatesAndSeats(e).Candidates {
 		if v[candidate.Name] > 0 {
 			s.press("space")
 		}

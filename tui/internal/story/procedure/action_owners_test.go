@@ -29,8 +29,8 @@ func stepTo(s *story.Story, label string) *story.Story {
 
 // ownersOf returns the owner of each action of m.
 func ownersOf(m *meeting.Meeting) (owners string) {
-	for _, d := range m.Actions {
-		owners += "[" + d.Owner + "]"
+	for _, a := range m.Actions {
+		owners += "[" + a.Owner + "]"
 	}
 	return owners
 }

@@ -97,8 +97,8 @@ func TestActions_AddEditAndComplete(t *testing.T) {
 	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
 	s.WantError(dates.ErrNoDay, "30/2/2021")
 	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
-	d := s.M().Actions[0]
-	s.Assert(d.Due == "2021-03-31" && d.By == "", "the action is %+v", d)
+	a := s.M().Actions[0]
+	s.Assert(a.Due == "2021-03-31" && a.By == "", "the action is %+v", a)
 	s.WantRow("Nâng cao nhận thức", "31/03/2021")
 	s.Press("enter")
 	s.Fill(story.Keep, "Văn phòng Bộ")
@@ -186,8 +186,8 @@ func TestActions_FormShowsDecisionText(t *testing.T) {
 func TestActions_NameHelpers(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Tổng kết chuyên đề", "Văn phòng Bộ", "Thanh tra Bộ", "31/3/21")
-	d := s.M().Actions[0]
-	s.Assert(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "the action is %+v", d)
+	a := s.M().Actions[0]
+	s.Assert(a.Owner == "Văn phòng Bộ" && a.With == "Thanh tra Bộ" && a.Due == "2021-03-31", "the action is %+v", a)
 	s.WantMinutes("Thanh tra Bộ")
 	s.Show(ui.DecisionsScreen).Press("enter")
 	s.WantRow(text.ActionHelpers[0], "Thanh tra Bộ")
@@ -222,8 +222,8 @@ func TestActions_CarriedOverShowOrigin(t *testing.T) {
 func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Show(ui.DecisionsScreen).Press("left", "+")
 	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.Keep, "Hội nghị năm 2019")
-	d := s.M().Actions[0]
-	s.Assert(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the action is %+v", d)
+	a := s.M().Actions[0]
+	s.Assert(a.Origin == "Hội nghị năm 2019" && a.Item == "" && a.Due != "", "the action is %+v", a)
 
 	s = story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Mỗi đơn vị một mô hình", story.Keep, story.Keep, story.Keep)

@@ -41,9 +41,9 @@ func wantAssigners(s *story.Story, want ...string) {
 	s.T.Helper()
 	m := s.M()
 	s.Assert(len(m.Actions) == len(want), "there are %d actions", len(m.Actions))
-	for i, d := range m.Actions {
-		by, _, _ := strings.Cut(m.AssignerOf(d), ",")
-		s.Assert(by == want[i], "%q is assigned by %q", d.Text, by)
+	for i, a := range m.Actions {
+		by, _, _ := strings.Cut(m.AssignerOf(a), ",")
+		s.Assert(by == want[i], "%q is assigned by %q", a.Text, by)
 	}
 }
 
@@ -118,7 +118,7 @@ func TestDirections_ListOpensAtThemAfterEarlierAction(t *testing.T) {
 
 	s := h.Open().Press("f4", "Tạ Văn Quý", "enter", "Biểu dương Cụm.", "enter", "Làm ngay.", "f4")
 	s.Press("ctrl+y").Sign("-")
-	left := slice.Map(s.M().Actions, func(d *meeting.Action) string { return d.Text })
+	left := slice.Map(s.M().Actions, func(a *meeting.Action) string { return a.Text })
 	s.Assert(slices.Equal(left, []string{"Nộp báo cáo", "Làm ngay."}), "the actions are %q", left)
 }
 
@@ -185,8 +185,8 @@ func TestDirections_AreReadForOwnerAndDate(t *testing.T) {
 
 	for _, s := range []*story.Story{typed, fromForm.Press("ctrl+s")} {
 		wantAssigners(s, "Mai Văn Khách")
-		d := s.M().Actions[0]
-		s.Assert(d.Owner == "Vụ Hai" && d.Due == "2021-03-31", "the action is %+v", d)
+		a := s.M().Actions[0]
+		s.Assert(a.Owner == "Vụ Hai" && a.Due == "2021-03-31", "the action is %+v", a)
 		wantPrinted(t, s, direction, "!Vụ Hai: Giao")
 		storytest.WantOnceInDocument(t, paper.KindNamed("conclusions").Build(s.M()), "sửa đổi tiêu chí")
 	}

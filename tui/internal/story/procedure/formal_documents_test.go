@@ -22,7 +22,7 @@ func TestCurrentHeads_MayBeMemberOrganisation(t *testing.T) {
 	s.Assert(s.M().ClusterHeads.Head == member, "the head is %+v", s.M().ClusterHeads.Head)
 }
 
-func TestTitleForm_ChangedMajorityLosesItsSource(t *testing.T) {
+func TestElectionForm_ChangedMajorityLosesItsSource(t *testing.T) {
 	t.Parallel()
 	election := story.Open(t, story.Created(5)).M().Elections[0].NewElection
 	election.Rule.Source = "Nghị định Mẫu"

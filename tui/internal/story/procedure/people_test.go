@@ -130,16 +130,16 @@ func setupWithFivePeople(kind meeting.Template) meeting.Setup {
 	return setup
 }
 
-// markBallotPaper enters a ballot paper for the election t, without confirming it.
+// markBallotPaper enters a ballot paper for the election e, without confirming it.
 // The card number is needed only if votes are weighted.
-func markBallotPaper(s *story.Story, t *meeting.Election, card int) {
-	if t.Rule.Weighted {
+func markBallotPaper(s *story.Story, e *meeting.Election, card int) {
+	if e.Rule.Weighted {
 		s.Press(fmt.Sprint(card), "enter")
 	}
 	switch {
-	case t.Rule.Paper == tally.Cumulative:
+	case e.Rule.Paper == tally.Cumulative:
 		s.Fill("*")
-	case t.GivesEveryCandidateAGrade(): // each name needs a level
+	case e.GivesEveryCandidateAGrade(): // each name needs a level
 		s.Press("2", "1")
 	default:
 		s.Press("1")

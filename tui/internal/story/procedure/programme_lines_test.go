@@ -74,7 +74,7 @@ func TestPreview_ProposesSeatsThatCountOnlyAfterEnter(t *testing.T) {
 	s.WantRow("Committee members", "3 seats, to be confirmed")
 	s.WantRow("Vote: Treasurer", "2 seats, to be confirmed")
 	m := s.Press("enter", "4", "home", "f4").M()
-	got := ui.JoinNames(m.Elections, func(t *meeting.Election) string { return fmt.Sprint(t.Name, " ", t.Rule.Quota) })
+	got := ui.JoinNames(m.Elections, func(e *meeting.Election) string { return fmt.Sprint(e.Name, " ", e.Rule.Quota) })
 	s.Assert(got == "Committee members 3, Auditors 4", "the elections are %s", got)
 	s.Press("end", "f5") // any other change of the plan
 	s.Assert(len(s.M().Elections) == 2, "an offer became an election unasked")

@@ -49,7 +49,7 @@ func TestMotion_ChosenCategoryOverridesProposal(t *testing.T) {
 	s.Assert(len(paper.KindNamed("extract").Build(s.M())) == 1, "the motion has no extract")
 }
 
-func TestTitle_UnknownPostIsShownAsElection(t *testing.T) {
+func TestElection_UnknownPostIsShownAsElection(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Chủ bút Kỷ yếu")
 	s.WantText(text.Offices[meeting.OtherOffice])
@@ -70,7 +70,7 @@ func awardDecided(t *testing.T, award string) *story.Story {
 	return story.Open(t, append(bodies, won, meeting.Closed{Draft: true})).Show(ui.NominationsScreen)
 }
 
-func TestTitle_AwardBecomesElectionAfterTheClose(t *testing.T) {
+func TestElection_AwardBecomesElectionAfterTheClose(t *testing.T) {
 	t.Parallel()
 	s := awardDecided(t, "Chủ bút Kỷ yếu")
 	s.Press("f2", "bầu cử hay khen thưởng", "enter", "left", "enter")
@@ -93,7 +93,7 @@ func TestProposal_AsksTheChosenGrantor(t *testing.T) {
 	}
 }
 
-func TestTitle_ProposedGrantorIsShownAndStored(t *testing.T) {
+func TestElection_ProposedGrantorIsShownAndStored(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Thầy thuốc Ưu tú")
 	s.WantText(text.Grantors[meeting.ByPresident])

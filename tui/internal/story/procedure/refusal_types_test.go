@@ -270,12 +270,12 @@ func (s *sampleMeeting) enter(m *meeting.Meeting, record func(*meeting.Meeting))
 }
 
 // nominateForEverySeat nominates one member more than the election has seats.
-func nominateForEverySeat(m *meeting.Meeting, t *meeting.Election) {
-	for _, u := range m.Units[1 : t.Rule.Quota+2] {
-		nominee := meeting.NewNominee{ID: t.ID + "-" + u.ID, Unit: u.ID}
-		storytest.TryToRecord(m, meeting.Nominated{Election: t.ID, NewNominee: nominee})
+func nominateForEverySeat(m *meeting.Meeting, e *meeting.Election) {
+	for _, u := range m.Units[1 : e.Rule.Quota+2] {
+		nominee := meeting.NewNominee{ID: e.ID + "-" + u.ID, Unit: u.ID}
+		storytest.TryToRecord(m, meeting.Nominated{Election: e.ID, NewNominee: nominee})
 	}
-	storytest.TryToRecord(m, meeting.NominationsClosed{Election: t.ID})
+	storytest.TryToRecord(m, meeting.NominationsClosed{Election: e.ID})
 }
 
 // count enters the same vote for every member in the first open vote of m, and declares the result.

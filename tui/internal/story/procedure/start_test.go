@@ -20,8 +20,8 @@ import (
 func wantElections(s *story.Story, m *meeting.Meeting, want ...string) {
 	s.T.Helper()
 	var got []string
-	for _, t := range m.Elections {
-		got = append(got, fmt.Sprint(t.Name, " ", t.Rule.Quota))
+	for _, e := range m.Elections {
+		got = append(got, fmt.Sprint(e.Name, " ", e.Rule.Quota))
 	}
 	s.Assert(slices.Equal(got, want), "elections = %q, want %q", got, want)
 }

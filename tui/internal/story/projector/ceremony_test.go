@@ -80,8 +80,8 @@ func withCeremony(bodies []meeting.Body) []meeting.Body {
 }
 
 func directionTexts(s *story.Story) (texts []string) {
-	for _, d := range s.M().Actions {
-		texts = append(texts, d.Text)
+	for _, a := range s.M().Actions {
+		texts = append(texts, a.Text)
 	}
 	return texts
 }

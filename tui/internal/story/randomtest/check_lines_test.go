@@ -71,9 +71,9 @@ func (s *session) checkListedLines() {
 		decisions += d.Text + "\n"
 		s.checkItemOfFact(d.Text, d.Item)
 	}
-	for _, d := range s.record.Actions {
-		actions += d.Text + "\n"
-		s.checkItemOfFact(d.Text, d.Item)
+	for _, a := range s.record.Actions {
+		actions += a.Text + "\n"
+		s.checkItemOfFact(a.Text, a.Item)
 	}
 	s.checkLinesIn("the list of decisions", decisions, func(l *pageLine) bool { return l.states(label.Decision) })
 	s.checkLinesIn("the list of actions", actions, func(l *pageLine) bool { return l.states(label.Action) })

@@ -172,13 +172,13 @@ func (s *session) planElections(setup *meeting.Setup) {
 	}
 	setup.Elections = nil
 	for i, name := range electionNames[s.plan.lang][:2+s.IntN(2)] {
-		title := meeting.NewElection{ID: s.newID(), Name: name, Office: first.Office, Shared: shared && i > 0}
+		added := meeting.NewElection{ID: s.newID(), Name: name, Office: first.Office, Shared: shared && i > 0}
 		if i == 0 && s.plan.weighted {
-			title.Name = first.Name
+			added.Name = first.Name
 		}
-		e := &election{id: title.ID, name: title.Name, shared: title.Shared, rule: s.randomElectionRule(title.Shared)}
-		title.Rule = e.rule.forProgram()
-		setup.Elections, s.elections = append(setup.Elections, title), append(s.elections, e)
+		e := &election{id: added.ID, name: added.Name, shared: added.Shared, rule: s.randomElectionRule(added.Shared)}
+		added.Rule = e.rule.forProgram()
+		setup.Elections, s.elections = append(setup.Elections, added), append(s.elections, e)
 	}
 }
 

@@ -64,8 +64,8 @@ func EventsToTakeAgenda(m *meeting.Meeting) (bodies []meeting.Body) {
 			CountAndDeclare(m, m.Round(it.ID+"-vote"))
 		}
 		for _, row := range m.BusinessUnder(it) {
-			if t := m.Election(row.Election); t != nil && row.Type == meeting.Balloting {
-				HoldElection(m, t)
+			if e := m.Election(row.Election); e != nil && row.Type == meeting.Balloting {
+				HoldElection(m, e)
 			}
 		}
 	}

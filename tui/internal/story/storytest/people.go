@@ -12,9 +12,9 @@ func ChosenPeople(m *meeting.Meeting) (names []string) {
 	for _, o := range m.Officers {
 		names = append(names, o.Person.Name)
 	}
-	for _, t := range m.Elections {
-		for _, n := range t.Nominees {
-			if t.From == "" { // otherwise another vote supplies them
+	for _, e := range m.Elections {
+		for _, n := range e.Nominees {
+			if e.From == "" { // otherwise another vote supplies them
 				names = append(names, m.NomineeName(n))
 			}
 		}

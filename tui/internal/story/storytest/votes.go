@@ -82,12 +82,12 @@ func NomineeIDs(s *story.Story) (ids []meeting.ID) {
 func WithCandidates(begun []meeting.Body, elections []meeting.NewElection, candidateCounts ...int) []meeting.Body {
 	bodies := append(story.WithSetup(begun, func(s *meeting.Setup) { s.Elections = elections }),
 		meeting.ItemBegun{Item: story.ItemID(4)})
-	for i, t := range elections {
+	for i, e := range elections {
 		for n := range candidateCounts[i] {
-			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(t.ID, "-", n)), Unit: story.MemberID(i + n + 1)}
-			bodies = append(bodies, meeting.Nominated{Election: t.ID, NewNominee: nominee})
+			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(e.ID, "-", n)), Unit: story.MemberID(i + n + 1)}
+			bodies = append(bodies, meeting.Nominated{Election: e.ID, NewNominee: nominee})
 		}
-		bodies = append(bodies, meeting.NominationsClosed{Election: t.ID})
+		bodies = append(bodies, meeting.NominationsClosed{Election: e.ID})
 	}
 	return bodies
 }

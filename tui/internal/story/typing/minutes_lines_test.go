@@ -41,8 +41,8 @@ func wantFacts(s *story.Story, want ...string) {
 	for _, d := range m.Decisions {
 		got = append(got, d.Text)
 	}
-	for _, d := range m.Actions {
-		got = append(got, d.Text+"|"+d.Owner+"|"+d.Due)
+	for _, a := range m.Actions {
+		got = append(got, a.Text+"|"+a.Owner+"|"+a.Due)
 	}
 	s.Assert(slices.Equal(got, want), "the facts are\n%q, want\n%q", got, want)
 }

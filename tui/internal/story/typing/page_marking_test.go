@@ -29,9 +29,9 @@ func wantPageFacts(s *story.Story, want ...string) {
 	for _, d := range m.Decisions {
 		got = append(got, d.Text)
 	}
-	for _, d := range m.Actions {
-		action := d.Text + "|" + d.Owner + "|" + strings.TrimPrefix(strings.TrimLeft(d.Due, "0123456789"), "-")
-		if d.Done {
+	for _, a := range m.Actions {
+		action := a.Text + "|" + a.Owner + "|" + strings.TrimPrefix(strings.TrimLeft(a.Due, "0123456789"), "-")
+		if a.Done {
 			action += "|done"
 		}
 		got = append(got, action)

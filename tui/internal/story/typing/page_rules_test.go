@@ -21,8 +21,8 @@ import (
 func wantOwners(s *story.Story, owners ...string) {
 	s.T.Helper()
 	var got []string
-	for _, d := range savedPage(s).Actions {
-		got = append(got, d.Owner)
+	for _, a := range savedPage(s).Actions {
+		got = append(got, a.Owner)
 	}
 	s.Assert(strings.Join(got, "|") == strings.Join(owners, "|"), "the owners are %q, want %q", got, owners)
 }
@@ -169,6 +169,6 @@ func TestCorrectedName_IsNotDoubledInCarriedAction(t *testing.T) {
 	s.Press("f4", "enter", "Club", "enter")
 	storytest.CreateNext(s, lang.English, "")
 	s.Press("esc").Show(ui.AttendanceScreen).Press("ctrl+e", "ctrl+u", "Peter Wright", "ctrl+s")
-	d := storytest.LastMeeting(s).Actions[0]
-	s.Assert(d.Owner == "Peter Wright" && d.Mentions.Owner, "the action is %+v", d)
+	a := storytest.LastMeeting(s).Actions[0]
+	s.Assert(a.Owner == "Peter Wright" && a.Mentions.Owner, "the action is %+v", a)
 }

@@ -207,7 +207,7 @@ func duringAddress(t *testing.T) *story.Story {
 
 func wantActions(s *story.Story, want ...string) {
 	s.T.Helper()
-	got := slice.Map(s.M().Actions, func(d *meeting.Action) string { return d.Text })
+	got := slice.Map(s.M().Actions, func(a *meeting.Action) string { return a.Text })
 	s.Assert(slices.Equal(got, want), "the actions are %q, want %q", got, want)
 }
 

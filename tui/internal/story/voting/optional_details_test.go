@@ -112,7 +112,7 @@ func TestStated_MotionIsPostponedOrWithdrawn(t *testing.T) {
 	storytest.WantNotInMinutes(s, "Adjourned.", "hands")
 }
 
-func TestTitleForm_AsksElectionOrAward(t *testing.T) {
+func TestElectionForm_AsksElectionOrAward(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, ofPersons()).Show(ui.NominationsScreen).Press("ctrl+o", "Kế toán")
 	storytest.Choose(s, "Loại", "chức danh khác")

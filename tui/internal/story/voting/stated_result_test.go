@@ -57,7 +57,7 @@ func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 	}
 }
 
-func TestStated_TitleFormChangesOnlyVerb(t *testing.T) {
+func TestStated_ElectionFormChangesOnlyVerb(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+e", "shift+tab", "xếp loại", "ctrl+s")
 	s.Assert(s.M().Elections[0].VerbForAwardResult() == "xếp loại", "the verb is %q",

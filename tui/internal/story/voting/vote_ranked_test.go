@@ -30,15 +30,15 @@ var exampleNames = []string{"Ann", "Ben", "Cara", "Dan", "Eve"}
 // stand for a committee. The rule asks for a ranked ballot unless change replaces it.
 func election(t *testing.T, voters, seats int, names []string, change ...func(*meeting.Rule)) []meeting.Body {
 	t.Helper()
-	title := story.Conference(5).Elections[0]
-	title.Name, title.Office, title.Rule.Source = "Committee", meeting.DeputyOffice, ""
-	title.Rule.Rule = ballot.DefinitionNamed(ranked.Paper).
-		ConvertRuleToThisBallotType(lang.Vietnamese, title.Rule.WithQuota(seats))
+	committee := story.Conference(5).Elections[0]
+	committee.Name, committee.Office, committee.Rule.Source = "Committee", meeting.DeputyOffice, ""
+	committee.Rule.Rule = ballot.DefinitionNamed(ranked.Paper).
+		ConvertRuleToThisBallotType(lang.Vietnamese, committee.Rule.WithQuota(seats))
 	for _, f := range change {
-		f(&title.Rule)
+		f(&committee.Rule)
 	}
 	created, present := story.Conference(5), meeting.UnitsMarked{Status: meeting.Present}
-	created.Elections, created.Units = []meeting.NewElection{title}, nil
+	created.Elections, created.Units = []meeting.NewElection{committee}, nil
 	for i := 1; i <= voters; i++ {
 		created.Units = append(created.Units, meeting.NewUnit{ID: story.MemberID(i), Name: fmt.Sprint("Branch ", i)})
 		present.Units = append(present.Units, story.MemberID(i))
@@ -46,9 +46,9 @@ func election(t *testing.T, voters, seats int, names []string, change ...func(*m
 	bodies := []meeting.Body{created, meeting.ItemBegun{Item: story.ItemID(4)}, present}
 	for i, name := range names {
 		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: name}
-		bodies = append(bodies, meeting.Nominated{Election: title.ID, NewNominee: nominee})
+		bodies = append(bodies, meeting.Nominated{Election: committee.ID, NewNominee: nominee})
 	}
-	return story.InEnglish(t, append(bodies, meeting.NominationsClosed{Election: title.ID}))
+	return story.InEnglish(t, append(bodies, meeting.NominationsClosed{Election: committee.ID}))
 }
 
 // typeRankings types each ballot paper and presses Enter.

@@ -132,7 +132,7 @@ func TestSharedBallotPaper_OneVoteEach(t *testing.T) {
 	storytest.WantInDocument(t, paper.Ballots(m)[0], "| 2 | That the fee be raised |")
 }
 
-func TestTitleForm_RefusesWeightedGradedBallot(t *testing.T) {
+func TestElectionForm_RefusesWeightedGradedBallot(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	graded := ballot.DefinitionNamed("graded").Presets(lang.Vietnamese)[0].Name

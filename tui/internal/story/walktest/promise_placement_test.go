@@ -62,7 +62,7 @@ func checkRemark(s *story.Story) {
 	case names(text.TypingSpeech):
 		s.Assert(strings.Contains(m.Speaking().Note, remark), "the speech's note lacks the remark")
 	case names(text.TypingDirections):
-		hasRemark := func(d *meeting.Action) bool { return strings.Contains(d.Text, remark) }
+		hasRemark := func(a *meeting.Action) bool { return strings.Contains(a.Text, remark) }
 		awaitsAnswer := len(under) == 1 && m.ItemHas(under[0], meeting.Directing)
 		s.Assert(awaitsAnswer || slices.ContainsFunc(m.Actions, hasRemark), "the directions lack the remark")
 	case len(under) == 1 && text.ItemNumber(m, under[0]) != "":
@@ -87,14 +87,14 @@ func business(m *meeting.Meeting) map[string]meeting.ID {
 			items["the motion "+string(r.ID)] = r.Item
 		}
 	}
-	for _, t := range m.Elections {
-		items["the election "+string(t.ID)] = m.ItemForElection(t.ID)
+	for _, e := range m.Elections {
+		items["the election "+string(e.ID)] = m.ItemForElection(e.ID)
 	}
 	for _, d := range m.Decisions {
 		items["the decision "+string(d.ID)] = d.Item
 	}
-	for _, d := range m.Actions {
-		items["the action "+string(d.ID)] = d.Item
+	for _, a := range m.Actions {
+		items["the action "+string(a.ID)] = a.Item
 	}
 	for _, it := range m.Items {
 		if words := m.ItemText(it); words != "" {

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/paper"
+	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/workspace"
 	"thuky/tui/internal/widget/request"
@@ -21,17 +22,18 @@ type calculation struct {
 // has changed meanwhile, the result could overwrite that change. It then runs r again in the event loop, so
 // that tellers who keep entering ballot papers cannot delay it for ever.
 func (a *App) calculate(r ui.Calculate) tea.Cmd {
-	c, answered, isClicked := a.detachedContext(), a.dialogs.Answered(), a.mouse.clicked
-	head, rehearsal := a.ledger.M.Head().Hash, a.rehearsal
+	snapshot, answered, isClicked := a.snapshotLater(), a.dialogs.Answered(), a.mouse.clicked
+	id, head, rehearsal, device := a.ledger.ID, a.ledger.M.Head().Hash, a.rehearsal, a.eventSource("")
+	again := ui.WithContext(func(c *ui.Context) request.Request { return r(&c.Snapshot) })
 
 	started := &calculation{}
 	finish := func(result request.Request) tea.Cmd {
 		// Input stops waiting after a time, so the secretary may have left. A rehearsal has the meeting's ID.
-		if a.ledger.M == nil || a.ledger.ID != c.MeetingID || a.rehearsal != rehearsal {
+		if a.ledger.M == nil || a.ledger.ID != id || a.rehearsal != rehearsal {
 			return nil
 		}
 		if a.ledger.M.Head().Hash != head || a.hasUnsavedMinutes() {
-			result = a.minutes.Save(a.screenContext(), ui.WithContext(r))
+			result = a.minutes.Save(a.screenContext(), again)
 		}
 
 		a.mouse.clicked = isClicked
@@ -44,7 +46,13 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 
 	a.calculation = started
 	return a.read(func() tea.Msg {
+		c := snapshot()
 		result := r(c)
+		if record, ok := result.(ui.Record); ok { // validating a correction replays the meeting
+			req := ledger.Request{Bodies: record.Bodies, At: c.Now, Device: device}
+			record.Validated = ledger.Validate(c.Meeting, req)
+			result = record
+		}
 		return request.Run(func() tea.Cmd {
 			if a.calculation == started { // another may have begun after input stopped waiting
 				a.calculation = nil
@@ -54,14 +62,15 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 	})
 }
 
-// detachedContext returns the context for a [ui.Calculate]. It shares nothing that the event loop modifies.
-func (a *App) detachedContext() *ui.Context {
-	c := a.screenContext()
-	m, drafts := c.Meeting.CopyLater()(), maps.Clone(a.ledger.Drafts)
-	return &ui.Context{
-		Frame: c.ForMeeting(m), Meeting: m, MeetingID: c.MeetingID, Now: c.Now, Machine: c.Machine, Device: c.Device,
-		VisibleToRoom: c.VisibleToRoom, NewID: c.NewID,
-		Draft:   func(key string) string { return drafts[key] },
-		Entries: sync.OnceValue(func() []paper.Section { return workspace.SectionsOf(m) }),
+// snapshotLater returns a function that builds the present snapshot in another goroutine. The result shares
+// nothing that the event loop modifies.
+func (a *App) snapshotLater() func() *ui.Snapshot {
+	c := a.screenContext().Snapshot
+	copyMeeting, drafts := c.Meeting.CopyLater(), maps.Clone(a.ledger.Drafts)
+	return func() *ui.Snapshot {
+		m := copyMeeting()
+		c.Frame, c.Meeting, c.Draft = c.ForMeeting(m), m, func(key string) string { return drafts[key] }
+		c.Entries = sync.OnceValue(func() []paper.Section { return workspace.SectionsOf(m) })
+		return &c
 	}
 }

@@ -20,7 +20,7 @@ type dialogOpener struct {
 
 // noteOpener notes that act has just run, and has opened the top dialog unless that is still before.
 func (a *App) noteOpener(act ui.Action, before dialog.Dialog) {
-	if top := a.dialogs.Top(); top != before && !dialog.IsMenu(top) {
+	if top := a.dialogs.Top(); top != before && !dialog.TraitsOf(top).IsMenu {
 		a.opener = dialogOpener{dialog: top, action: act}
 	}
 }
@@ -53,7 +53,7 @@ func (a *App) rebuild(aside dialog.Stack, opener dialogOpener, isSameStep bool) 
 // requestToReopen returns the request that does nothing but open the dialog of opener again, or nil if
 // there is none.
 func (a *App) requestToReopen(opener dialogOpener, isSameStep bool) request.Request {
-	if reopen := dialog.Reopener(opener.dialog); reopen != nil {
+	if reopen := dialog.Describe(opener.dialog).Reopen; reopen != nil {
 		return reopen
 	}
 

@@ -32,6 +32,10 @@ func (f *panickingDialog) Update(_ widget.Frame, msg tea.Msg) (bool, request.Req
 
 func (f *panickingDialog) View(widget.Frame) (string, *tea.Cursor) { return f.typed, nil }
 
+func (*panickingDialog) Traits() dialog.Traits         { return dialog.Traits{} }
+func (*panickingDialog) Line(bool) (dialog.Line, bool) { return dialog.Line{}, false }
+func (*panickingDialog) Describe() dialog.Content      { return dialog.Content{} }
+
 func (f *panickingDialog) Keys() (next dialog.Key, all []dialog.Key) { return dialog.CloseKey, nil }
 
 func TestDialogPanic_IsReportedAndKeepsText(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/peers"
 	"thuky/tui/internal/shell/saving"
 	"thuky/tui/internal/shell/stored"
 	"thuky/tui/internal/widget/dialog"
@@ -19,8 +20,9 @@ import (
 // recoverTypingOfPeers records the text of stopped machines, as opening the meeting would, and then
 // carries out next.
 func (a *App) recoverTypingOfPeers(next ui.AfterRecovering) tea.Cmd {
-	a.peers.typists = nil
-	isOnCluster := a.opts.LocalCopy != nil && !a.saves.IsOffline() && a.peers.id != "" && a.peers.unreachable == nil
+	a.peers.Typists = nil
+	isInTouch := a.peers.MeetingID() != "" && a.peers.Unreachable == nil
+	isOnCluster := a.opts.LocalCopy != nil && !a.saves.IsOffline() && isInTouch
 	if !isOnCluster || !a.ledger.M.Signing.IsZero() {
 		return a.handle(ui.WithContext(next))
 	}
@@ -40,28 +42,27 @@ func (a *App) takeDraftsOfPeers(next ui.AfterRecovering) tea.Cmd {
 		return a.saves.Start(saving.Save{Write: a.ledger.PrepareDraft(ui.MinutesDraftKey, ""), Then: again})
 	}
 
-	backend, id, top := a.backend, a.ledger.ID, a.dialogs.Top()
+	backend, link, id, top := a.backend, a.peers.Link, a.ledger.ID, a.dialogs.Top()
 	isUnreachable := a.opts.LocalCopy.IsUnreachable
 	hasOwn := func(key string) bool { return a.ledger.Drafts[key] != "" }
 	keys := ui.MinutesDraftKeys(a.ledger.M)
 	free := slices.DeleteFunc(slices.Clone(keys), hasOwn)
-	sharer, sharesDrafts := a.opts.Peers.(draftSharer)
 	return a.handle(request.Await(func() tea.Msg {
 		found, errs := stored.ReadDrafts(backend, id, free, isUnreachable)
 		var typists []string
-		if sharesDrafts && len(found) == 0 && !slices.ContainsFunc(errs, isUnreachable) {
+		if len(found) == 0 && !slices.ContainsFunc(errs, isUnreachable) {
 			var err error
-			if typists, err = sharer.Typists(id, keys); err != nil {
+			if typists, err = peers.FindTypists(link, id, keys); err != nil {
 				errs = append(errs, err)
 			}
 		}
 
 		return request.Run(func() tea.Cmd {
-			if a.peers.id != id { // opening the meeting again records what was found
+			if a.peers.MeetingID() != id { // opening the meeting again records what was found
 				return nil
 			}
 
-			a.peers.typists = typists
+			a.peers.Typists = typists
 			var then request.Request = again // a further machine may have stopped
 			if len(found) == 0 {
 				then = ui.Reply{MeetingID: id, Dialog: top, Do: next}
@@ -85,8 +86,8 @@ func (a *App) recordDraftsOfPeers(drafts map[string]string, then request.Request
 
 	top := a.dialogs.Top()
 	closeNote := request.Call(func() { // recovery reopens the note on a running speech, for its typist
-		if _, isNote := a.dialogs.Top().(dialog.Drafter); isNote && a.dialogs.Top() != top {
-			a.dialogs.Close(a.dialogs.Top())
+		if note := a.dialogs.Top(); dialog.Describe(note).DraftKey != "" && note != top {
+			a.dialogs.Close(note)
 		}
 	})
 
@@ -105,8 +106,7 @@ func (a *App) recordDraftsOfPeers(drafts map[string]string, then request.Request
 // recoverDrafts returns the request that records the drafts of the minutes, whichever machine they
 // were typed on, and ends with then.
 func (a *App) recoverDrafts(then request.Request) request.Request {
-	sharer, sharesDrafts := a.opts.Peers.(draftSharer)
-	id := a.ledger.ID
-	isTakenOver := func(key string) bool { return sharesDrafts && sharer.HasTakenOver(id, key) }
+	link, id := a.peers.Link, a.ledger.ID
+	isTakenOver := func(key string) bool { return peers.HasTakenOver(link, id, key) }
 	return a.minutes.RecoverDrafts(a.screenContext(), isTakenOver, then)
 }

@@ -139,7 +139,7 @@ func (a *App) followPath() {
 	}
 
 	top := a.dialogs.Top()
-	isAside := top != nil && (!dialog.IsRepeatable(top) || top == a.quitDialog || a.screens.Correction != nil)
+	isAside := top != nil && (top.Traits().IsOneOff || top == a.quitDialog || a.screens.Correction != nil)
 	a.path.Follow(retrace.Scene{
 		Top: top, Dialogs: a.dialogsWithInterrupted(), Seq: ui.LastEventButText(a.ledger.M),
 		IsAside: isAside, IsNextStep: a.nextStep.HasOpened(top),
@@ -297,7 +297,7 @@ func (a *App) retrace(p *retrace.Path) (cmd tea.Cmd, isBack bool) {
 func (a *App) repeatLegs(p *retrace.Path) (background tea.Cmd, isBack bool) {
 	for _, leg := range p.Legs {
 		for _, in := range leg.Inputs {
-			if title, _ := a.describeTop(); title != leg.Title {
+			if dialog.Describe(a.dialogs.Top()).Title != leg.Title {
 				return nil, false
 			}
 			if cmd := a.repeat(in); cmd != nil {
@@ -306,16 +306,8 @@ func (a *App) repeatLegs(p *retrace.Path) (background tea.Cmd, isBack bool) {
 		}
 	}
 
-	title, typed := a.describeTop()
-	return nil, a.dialogs.Top() != nil && title == p.Title && typed == p.Typed
-}
-
-// describeTop is [dialog.Describe] for the top dialog. It returns empty strings if none is open.
-func (a *App) describeTop() (title, typed string) {
-	if a.dialogs.Top() == nil {
-		return "", ""
-	}
-	return dialog.Describe(a.dialogs.Top())
+	top := dialog.Describe(a.dialogs.Top())
+	return nil, a.dialogs.Top() != nil && top.Title == p.Title && top.Typed == p.Typed
 }
 
 // repeat replays the input in. It returns the command for any work that in starts, other than a

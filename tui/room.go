@@ -74,7 +74,7 @@ func (a *App) updateRoomView() {
 	if list, ok := a.screens.Current().(*attendance.Screen); ok {
 		work.ShowsMembers = list.ShowsMembers()
 	}
-	if a.screens.Shows(ui.NominationsScreen) && dialog.TakesName(a.dialogs.Top()) {
+	if a.screens.Shows(ui.NominationsScreen) && a.dialogs.Traits().TakesFreeText {
 		work.Nominating = ui.OrZero(a.screens.Nominations.SelectedElection(m)).ID
 	}
 	a.showError(a.room.Follow(a.roomContext(), work))

@@ -57,7 +57,7 @@ func (s *secretary) noteDialog() {
 	}
 	top, last := s.app.Controls().Dialog(), s.effort.last
 	s.effort.last = top
-	staysOpen := top == last || (dialog.TakesName(top) && dialog.TakesName(last))
+	staysOpen := top == last || (dialog.TraitsOf(top).TakesFreeText && dialog.TraitsOf(last).TakesFreeText)
 	if top != nil && !staysOpen {
 		title := dialog.ControlStripFor(top, s.app.Controls().Frame()).Title
 		s.effort.dialogs = append(s.effort.dialogs, title)

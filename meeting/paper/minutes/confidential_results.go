@@ -7,14 +7,15 @@ import (
 )
 
 // MoveResultsIntoConfidentialItem returns the edit to record just before the item it becomes confidential.
-// The edit has no orders if none is needed.
+// sections holds the minutes of m. The edit has no orders if none is needed.
 //
 // Concise minutes may print an election under another item than its ballot. If they print it under it,
 // the edit keeps it there. If the ballot was held under it, the edit brings the result back, with the text
 // that the secretary typed below the result.
-func MoveResultsIntoConfidentialItem(m *meeting.Meeting, it *meeting.Item) (edit meeting.MinutesEdited) {
+func MoveResultsIntoConfidentialItem(
+	m *meeting.Meeting, sections []Section, it *meeting.Item,
+) (edit meeting.MinutesEdited) {
 	isInside := func(item meeting.ID) bool { return slices.Contains(m.ItemWithSubItems(it), m.Item(item)) }
-	sections := Sections(m, m.MinutesStyle())
 
 	returning := map[meeting.ID][]meeting.EntryKey{} // by the item of the ballot
 	for _, s := range sections {

@@ -40,11 +40,7 @@ type NoteDialog struct {
 	refusal error // why the last key could not record the text
 }
 
-var _ interface {
-	dialog.ResumableText
-	dialog.StripDialog
-	dialog.Drafter
-} = (*NoteDialog)(nil)
+var _ dialog.StripDialog = (*NoteDialog)(nil)
 
 // NewNoteDialog returns a dialog that edits n, with the cursor at the end.
 func NewNoteDialog(n Note) *NoteDialog {
@@ -81,12 +77,25 @@ func (d *NoteDialog) Continue(old *NoteDialog) *NoteDialog {
 	return d
 }
 
-// Reopener implements [dialog.ResumableText].
-func (d *NoteDialog) Reopener() request.Request {
-	if d.note.Reopen == nil || d.hasChanged() {
-		return nil
+// Traits implements [dialog.Dialog]. The note has a draft of its own, and may belong to a speech that has ended.
+func (*NoteDialog) Traits() dialog.Traits {
+	return dialog.Traits{
+		Typing: dialog.Text, TakesRows: true, BlocksCommands: true, MayBeOutdated: true, IsOneOff: true,
 	}
-	return d.note.Reopen(d)
+}
+
+// Line implements [dialog.Dialog]. Every character goes to the note.
+func (*NoteDialog) Line(bool) (dialog.Line, bool) { return dialog.Line{}, false }
+
+// Describe implements [dialog.Dialog]. A command may interrupt the note once its text is in the record.
+func (d *NoteDialog) Describe() dialog.Content {
+	c := dialog.Content{Title: dialog.OtherTitle, Text: d.Text(), DraftKey: d.note.DraftKey}
+	if d.hasChanged() {
+		c.Draft = c.Text // with any final space, after which typing goes on
+	} else if d.note.Reopen != nil {
+		c.Reopen, c.IsDisposable = d.note.Reopen(d), true
+	}
+	return c
 }
 
 func (d *NoteDialog) hasChanged() bool { return name.NormalizeText(d.Text()) != d.note.Recorded }
@@ -110,15 +119,6 @@ func (d *NoteDialog) Text() string { return strings.Join(linesToSave(d.buffer.ro
 // IsOnPrivateNote reports whether the cursor's line is a private note.
 func (d *NoteDialog) IsOnPrivateNote() bool {
 	return privateLineFunc(d.note.Recorded)(d.buffer.cursorRow().text)
-}
-
-// InputToAutosave implements [dialog.Drafter]. It returns the text to autosave,
-// which is empty if the note has no unsaved changes.
-func (d *NoteDialog) InputToAutosave() (key, text string) {
-	if d.hasChanged() {
-		text = d.Text() // with any final space, after which typing goes on
-	}
-	return d.note.DraftKey, text
 }
 
 // Update implements [dialog.Dialog]. Esc and Ctrl+S save the text in the

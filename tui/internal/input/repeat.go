@@ -18,8 +18,7 @@ var movingKeys = []rune{
 func mayRepeat(key tea.KeyPressMsg, focus Focus) bool {
 	switch name := key.String(); {
 	case key.Code == tea.KeyTab:
-		_, chooses := focus.Dialog.(*dialog.Pick)
-		return !chooses
+		return !dialog.TraitsOf(focus.Dialog).IsList
 	case key.Code == tea.KeyEnter, name == "ctrl+j":
 		return focus.TakesLines
 	case name == "ctrl+z", name == "ctrl+y":

@@ -64,6 +64,7 @@ type Request struct {
 	// MayPublish is true if the user has agreed to whatever the events make
 	// public. Otherwise such events are refused with a [DisclosureError].
 	MayPublish bool
+	Validated  Validation // saves validating the request again, if it still applies
 }
 
 // Prepare validates r against the current meeting and returns the Write that

@@ -3,6 +3,7 @@ package ledger
 import (
 	"bytes"
 	"errors"
+	"reflect"
 	"slices"
 
 	"thuky/meeting"
@@ -213,8 +214,31 @@ func checkNothingIsDisclosed(m, after *meeting.Meeting, steps []meeting.Step) er
 	return nil
 }
 
+// A Validation holds the events that a [Request] would record. The zero value has none.
+type Validation struct {
+	bodies []meeting.Body
+	device string
+	head   meeting.Hash // the event that they follow
+	steps  []meeting.Step
+}
+
+// Validate does the slow part of [Ledger.Prepare] in advance. m may be a copy of the open meeting in
+// another goroutine. The result is the zero Validation if r would be refused.
+func Validate(m *meeting.Meeting, r Request) Validation {
+	steps, err := stepsForRequest(m, r)
+	if err != nil || m.IsRedacted() {
+		return Validation{}
+	}
+	return Validation{r.Bodies, r.Device, m.Head().Hash, steps}
+}
+
 // stepsForRequest validates r against m, and returns its events. Unless r may publish, they must disclose nothing.
 func stepsForRequest(m *meeting.Meeting, r Request) ([]meeting.Step, error) {
+	v := r.Validated
+	if v.steps != nil && v.head == m.Head().Hash && v.device == r.Device && reflect.DeepEqual(v.bodies, r.Bodies) {
+		return v.steps, nil
+	}
+
 	mayDisclose := !r.MayPublish && disclosure.IsPossible(m)
 	if len(r.Bodies) == 1 && !mayDisclose { // most requests need no copy of the meeting
 		step, err := m.Validate(r.Bodies[0], r.At, r.At, r.Device)

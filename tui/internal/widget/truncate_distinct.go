@@ -14,7 +14,7 @@ import (
 // name. If that would make two names equal, it cuts their common prefix
 // instead.
 func TruncateDistinct(names []string, w int) []string {
-	shown := slice.Map(names, func(n string) string { return ansi.Truncate(n, w, "…") })
+	shown := slice.Map(names, func(n string) string { return Truncate(n, w) })
 	// Names that still collide after one cut are cut again at a later point.
 	for range names {
 		collisions := findCollisions(names, shown)

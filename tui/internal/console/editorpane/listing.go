@@ -48,7 +48,7 @@ func (e *Editor) insertFromRecordAction(c *ui.Context) ui.Action {
 // it moves the cursor below the listing instead. If another computer has left
 // nothing to list, it shows ifEmpty.
 func (e *Editor) insertListing(c *ui.Context, listing minutes.Listing, ifEmpty lang.Text) request.Request {
-	e.reloadMinutes(c)
+	e.reloadMinutes(&c.Snapshot)
 	entry := minutes.ListingEntry(c.Meeting, listing)
 	switch {
 	case entry == nil:

@@ -63,7 +63,7 @@ func proposedOwner(m *meeting.Meeting, action string) string {
 func (e *Editor) editAsAnswer(then request.Request, edit func(*meeting.Meeting)) ui.WithContext {
 	save := ui.WithContext(func(c *ui.Context) request.Request { return e.saveAnswer(c, then) })
 	return func(c *ui.Context) request.Request {
-		e.loadBuffer(c)
+		e.loadBuffer(&c.Snapshot)
 		return e.editAskingToPublish(c, func() request.Request {
 			e.buffer.AsOneUndoStep(func() { edit(c.Meeting) })
 			return save

@@ -204,7 +204,7 @@ func (s *Screen) jumpTo(c *ui.Context, r paneRow) {
 // moveCursorBelowAction puts the cursor on a new line below the passage that prints
 // the action. If there is none yet, it uses the item that will review action.
 func (e *Editor) moveCursorBelowAction(c *ui.Context, action *meeting.Action) {
-	e.reloadMinutes(c)
+	e.reloadMinutes(&c.Snapshot)
 	keys := []meeting.EntryKey{
 		meeting.ActionKey(action.ID), meeting.CarriedActionKey(action.ID), meeting.DecisionKey(action.Decision),
 	}

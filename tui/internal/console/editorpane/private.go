@@ -30,7 +30,7 @@ const atEnd meeting.EntryKey = "end"
 
 // AppendPrivateNotes adds each of the pasted lines as a private note at the end of a section.
 func (e *Editor) AppendPrivateNotes(c *ui.Context, section meeting.SectionID, lines []string) {
-	e.loadBuffer(c)
+	e.loadBuffer(&c.Snapshot)
 	e.addPrivateNotes(section, atEnd, slice.Map(lines, name.Normalize))
 }
 
@@ -44,7 +44,7 @@ func (e *Editor) addPrivateNotes(section meeting.SectionID, after meeting.EntryK
 
 // PrivateNoteDialog returns a dialog that adds a private note at the end of a section.
 func (e *Editor) PrivateNoteDialog(c *ui.Context, section meeting.SectionID) *dialog.PrivateNote {
-	e.loadBuffer(c)
+	e.loadBuffer(&c.Snapshot)
 	return e.privateNoteDialog(section, atEnd)
 }
 
@@ -86,7 +86,7 @@ func (e *Editor) EncodePrivateNotes() (encoded string, ok bool) {
 }
 
 // restorePrivateNotes adds the autosaved private notes to a new buffer.
-func (e *Editor) restorePrivateNotes(c *ui.Context) {
+func (e *Editor) restorePrivateNotes(c *ui.Snapshot) {
 	e.buffer.RestorePrivateNotes(editor.DecodePrivateNotes(c.Draft(ui.PrivateNotesDraftKey)))
 }
 

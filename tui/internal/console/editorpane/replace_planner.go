@@ -15,13 +15,13 @@ const reasonToCome = "[…]"
 
 // A planner makes the plans of one replacement, for different ticks.
 type planner struct {
-	c *ui.Context
+	c *ui.Snapshot
 	replacement
 	buffer *editor.Buffer // has the saved minutes; it is not the editor's, because planning runs in the background
 }
 
 // newPlanner returns a planner for r, with a buffer of its own.
-func newPlanner(c *ui.Context, r replacement) planner {
+func newPlanner(c *ui.Snapshot, r replacement) planner {
 	e := New(nil, nil)
 	e.loadBuffer(c)
 	return planner{c, r, e.buffer}

@@ -60,7 +60,7 @@ func (e *Editor) ApplyEdits(c *ui.Context, edits []worddiff.Edit, afterSave requ
 	if err := c.CheckMinutesEditable(); err != nil {
 		return request.Error{Err: err}
 	}
-	e.loadBuffer(c)
+	e.loadBuffer(&c.Snapshot)
 	return e.editAskingToPublish(c, func() request.Request {
 		if !e.buffer.ApplyEdits(edits) {
 			return request.Error{Err: text.ErrCorrectionOutdated}
@@ -73,7 +73,7 @@ func (e *Editor) ApplyEdits(c *ui.Context, edits []worddiff.Edit, afterSave requ
 // saves the minutes and then handles afterSave. It refuses if anything else has been
 // recorded since.
 func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Request {
-	e.loadBuffer(c)
+	e.loadBuffer(&c.Snapshot)
 	if step, err := c.Meeting.LastActionAt(c.Machine); err == nil && e.wasSavedFirst(c, step) {
 		undo, err := revise.Undo(c.Meeting, step)
 		if err != nil {

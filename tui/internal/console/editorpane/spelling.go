@@ -32,7 +32,7 @@ func (e *Editor) withSpellingHint(c *ui.Context, actions []ui.Action) []ui.Actio
 // at or before the cursor. The cursor stays where the secretary is typing, unless
 // goThere is true. The editor must be in edit mode.
 func (e *Editor) OfferCorrections(c *ui.Context, goThere bool) request.Request {
-	e.reloadMinutes(c)
+	e.reloadMinutes(&c.Snapshot)
 	e.buffer.CheckSpellingWith(c.Spelling)
 	words := e.buffer.UnknownWords()
 	if len(words) == 0 {
@@ -52,7 +52,7 @@ func (e *Editor) CorrectionsAt(p editor.Pointer) request.Request {
 		return nil
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		e.reloadMinutes(c)
+		e.reloadMinutes(&c.Snapshot)
 		if words := e.buffer.UnknownWordsFrom(w); len(words) > 0 {
 			return e.pickCorrection(c, words, spellingProgress{})
 		}
@@ -92,7 +92,7 @@ func (e *Editor) pickCorrection(c *ui.Context, words []editor.UnknownWord, p spe
 // unless only skipped words remain.
 func (e *Editor) continueSpelling(w editor.UnknownWord, p spellingProgress) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		e.reloadMinutes(c)
+		e.reloadMinutes(&c.Snapshot)
 		if words := e.buffer.UnknownWordsAfter(w); len(words) > p.skipped {
 			return e.pickCorrection(c, words, p)
 		}

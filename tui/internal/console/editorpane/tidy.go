@@ -27,7 +27,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 	proposals, label, isLast := e.nextTidying(c)
 	changes := minutesscreen.LinesChangedByTidying(proposals)
 	if len(changes) == 0 {
-		return e.offerToWriteOutNames(c, r, showEditor, ui.Notify{Text: c.T(text.TidyNothing)})
+		return e.offerToWriteOutNames(r, showEditor, ui.Notify{Text: c.T(text.TidyNothing)})
 	}
 
 	g := dialog.Group{Name: text.TidyCount.With(len(changes)), Optional: true}
@@ -39,10 +39,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, r ui.TidyMinutes, showEdi
 
 	report, next := text.TidyRestLeft, request.Request(nil)
 	if isLast {
-		report = text.TidyDone
-		next = ui.WithContext(func(c *ui.Context) request.Request {
-			return e.offerToWriteOutNames(c, r, nil, r.Answered)
-		})
+		report, next = text.TidyDone, e.offerToWriteOutNames(r, nil, r.Answered)
 	}
 	submit := func(groups []dialog.Group) request.Request {
 		ticked := e.keepTicked(proposals, groups[0].Checked)
@@ -78,7 +75,7 @@ func (e *Editor) keepTicked(proposals []minutes.Tidying, ticks []bool) (ticked [
 // applyTidying returns a request that saves proposals as one edit, and then handles the request then.
 func (e *Editor) applyTidying(proposals []minutes.Tidying, then request.Request) ui.WithContext {
 	return func(c *ui.Context) request.Request {
-		e.loadBuffer(c)
+		e.loadBuffer(&c.Snapshot)
 		e.buffer.ApplyTidying(proposals)
 		e.tidied = e.buffer.Revision()
 		return e.saveAnswer(c, then)

@@ -12,25 +12,27 @@ import (
 // askAboutAbbreviations returns a request that asks what the unexplained abbreviations of Vietnamese minutes
 // stand for, and remembers the answers. It then handles the result of next, which gets those answers. If the
 // room can see the screen, it first shows only their number.
-func askAboutAbbreviations(c *ui.Context, next func(answers []abbreviation.Entry) request.Request) request.Request {
-	words := unexplainedWords(c)
-	if words == nil {
-		return next(nil)
-	}
+func askAboutAbbreviations(next func(answers []abbreviation.Entry) ui.Calculate) ui.Calculate {
+	return func(c *ui.Snapshot) request.Request {
+		words := unexplainedWords(c)
+		if words == nil {
+			return next(nil)(c)
+		}
 
-	form := ui.OpenDialog{Dialog: explanationForm(c, words, next)}
-	if !c.HidesNotes {
-		return form
+		form := ui.OpenDialog{Dialog: explanationForm(c, words, next)}
+		if !c.HidesNotes {
+			return form
+		}
+		return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.AbbreviationsUnexplained, len(words)), []dialog.Option{
+			{Label: c.T(text.AbbreviationsLater), Result: next(nil)},
+			{Label: c.T(text.AbbreviationsShow), Result: form},
+		}, nil)}
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.AbbreviationsUnexplained, len(words)), []dialog.Option{
-		{Label: c.T(text.AbbreviationsLater), Result: next(nil)},
-		{Label: c.T(text.AbbreviationsShow), Result: form},
-	}, nil)}
 }
 
 // unexplainedWords returns the first place of each unexplained abbreviation, outside the confidential items. It
 // returns nil unless the minutes are in Vietnamese.
-func unexplainedWords(c *ui.Context) (words []shortName) {
+func unexplainedWords(c *ui.Snapshot) (words []shortName) {
 	if c.Meeting.Info.Locale.Lang() != lang.Vietnamese {
 		return nil
 	}
@@ -45,9 +47,7 @@ func unexplainedWords(c *ui.Context) (words []shortName) {
 }
 
 // explanationForm returns a form with an optional field for each of words. next is as for [askAboutAbbreviations].
-func explanationForm(
-	c *ui.Context, words []shortName, next func([]abbreviation.Entry) request.Request,
-) *dialog.Form {
+func explanationForm(c *ui.Snapshot, words []shortName, next func([]abbreviation.Entry) ui.Calculate) *dialog.Form {
 	isPrivate := !c.HidesNotes // on a mirrored screen, the secretary has agreed to show the form
 	fields := make([]dialog.Field, len(words))
 	for i, n := range words {

@@ -22,7 +22,7 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
 	act.HideFromHelp = false // it replaces the menu's usual Undo
 	undo := act.Do
 	act.Do = func() request.Request {
-		e.reloadMinutes(c)
+		e.reloadMinutes(&c.Snapshot)
 		e.editing, e.find = true, nil
 		return undo()
 	}
@@ -47,14 +47,18 @@ func (e *Editor) RedoInBackgroundAction(c *ui.Context) (_ ui.Action, ok bool) {
 	return e.backgroundAction(c, "ctrl+y", text.RedoTyping, text.TypingRedone, e.buffer.Redo), true
 }
 
-// wouldUndoSavedTyping is like [Editor.WouldUndoTyping] while the editor is out of sight. It first loads
-// any later events, such as those of another device, because they may end the history of typing.
+// wouldUndoSavedTyping is like [Editor.WouldUndoTyping] while the editor is out of sight.
 func (e *Editor) wouldUndoSavedTyping(c *ui.Context) bool {
-	if e.buffer == nil || !e.WouldUndoTyping(c) || c.CheckMinutesEditable() != nil {
-		return false
+	return e.buffer != nil && e.WouldUndoTyping(c) && c.CheckMinutesEditable() == nil
+}
+
+// FollowRecord loads any new events while undo would reverse typing, because those of another device may end
+// its history. Call it before each key. At other times a hidden editor waits until it is used, so that a
+// ballot paper never pays for writing the minutes.
+func (e *Editor) FollowRecord(c *ui.Context) {
+	if e.wouldUndoSavedTyping(c) {
+		e.reloadMinutes(&c.Snapshot)
 	}
-	e.reloadMinutes(c)
-	return e.WouldUndoTyping(c)
 }
 
 // backgroundAction is like [Editor.undoOrRedoTypingAction] while the editor is out of sight. The action
@@ -63,7 +67,7 @@ func (e *Editor) backgroundAction(
 	c *ui.Context, key string, name *text.Command, done lang.Text, undoOrRedo func(),
 ) ui.Action {
 	return ui.Action{Keys: []string{key}, Command: name, Do: func() request.Request {
-		e.reloadMinutes(c)
+		e.reloadMinutes(&c.Snapshot)
 		if instead := e.undoOrRedoTyping(c, undoOrRedo); instead != nil {
 			return instead
 		}
@@ -80,7 +84,7 @@ func (e *Editor) WithEditUndoableLikeTyping(c *ui.Context, saveRequest ui.Record
 	if saveRequest.TypedIn == "" {
 		return saveRequest
 	}
-	e.loadBuffer(c)
+	e.loadBuffer(&c.Snapshot)
 	if !e.editing {
 		e.buffer.GoToSection(saveRequest.TypedIn) // undo returns the cursor to this place
 	}
@@ -88,7 +92,7 @@ func (e *Editor) WithEditUndoableLikeTyping(c *ui.Context, saveRequest ui.Record
 	current := e.buffer.MinutesEntryAtCursor()
 	awaitsText := e.editing && current.Section == saveRequest.TypedIn && e.buffer.TypedParagraphAtCursor() == ""
 	reload := func(c *ui.Context) request.Request {
-		e.reloadMinutes(c)
+		e.reloadMinutes(&c.Snapshot)
 		if awaitsText { // otherwise the cursor's blank line stays above the new text
 			e.buffer.GoToSection(saveRequest.TypedIn)
 			e.buffer.StartNewLineIfAtSentenceEnd()

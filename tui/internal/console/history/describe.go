@@ -40,7 +40,7 @@ type describedEvent struct {
 // describeAllEvents describes every event in the meeting record, oldest first.
 // It uses the state of the meeting at each event, so that things that were
 // later removed still have their names.
-func describeAllEvents(c *ui.Context) []describedEvent {
+func describeAllEvents(c *ui.Snapshot) []describedEvent {
 	rows := make([]describedEvent, 0, len(c.Meeting.Trail()))
 	c.Meeting.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		d := describer{
@@ -70,7 +70,7 @@ func describeAllEvents(c *ui.Context) []describedEvent {
 // openWithEvents returns a request that describes all events, and then opens the dialog that build returns.
 // It describes them in the background, because that replays the whole record.
 func openWithEvents(build func(*ui.Context, []describedEvent) dialog.Dialog) ui.Calculate {
-	return func(c *ui.Context) request.Request {
+	return func(c *ui.Snapshot) request.Request {
 		events := describeAllEvents(c)
 		return ui.WithContext(func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: build(c, events)} })
 	}

@@ -59,7 +59,7 @@ func TestDescribeAllEvents_EveryEventType(t *testing.T) {
 				W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang,
 				Meeting: m,
 			}
-			for _, s := range describeAllEvents(c) {
+			for _, s := range describeAllEvents(&c.Snapshot) {
 				seen[s.Event.Kind] = true
 				fmt.Fprintf(&out, "%4d %s\n", s.Event.Seq, s.full)
 				if strings.ContainsAny(s.full, "\n\t") {
@@ -86,7 +86,7 @@ func TestDescribeAllEvents_ShowsWidenedMajority(t *testing.T) {
 	for _, file := range files {
 		m := loadRecord(t, file)
 		frame := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang.English}
-		for _, s := range describeAllEvents(&ui.Context{Frame: frame, Meeting: m}) {
+		for _, s := range describeAllEvents(&ui.Snapshot{Frame: frame, Meeting: m}) {
 			opened, _ := s.Body.(meeting.RoundOpened)
 			if r := m.Round(opened.ID); r == nil || r.Rule.Base == r.RuleAsOpened().Base {
 				continue

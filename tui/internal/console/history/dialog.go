@@ -311,5 +311,13 @@ func fullEventDialog(f widget.Frame, r eventRow) dialog.Dialog {
 	})
 }
 
-// Query implements [dialog.Searcher].
-func (h *Dialog) Query() string { return h.search.Value() }
+// Traits implements [dialog.Dialog].
+func (*Dialog) Traits() dialog.Traits { return dialog.Traits{Typing: dialog.Search} }
+
+// Line implements [dialog.Dialog]. Every character goes to the search.
+func (*Dialog) Line(bool) (dialog.Line, bool) { return dialog.Line{}, false }
+
+// Describe implements [dialog.Dialog].
+func (h *Dialog) Describe() dialog.Content {
+	return dialog.Content{Title: dialog.OtherTitle, Text: h.search.Value()}
+}

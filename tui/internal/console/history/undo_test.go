@@ -109,7 +109,7 @@ func TestUndo_AffectsOnlyOwnMachine(t *testing.T) {
 func TestDialog_ShowsMachineAndNextUndo(t *testing.T) {
 	here := &machine{t: t, m: loadRecord(t, "../../../../meeting/testdata/every-machine.jsonl"), name: "laptop-1"}
 	c := here.context()
-	view, _ := newDialog(c, describeAllEvents(c)).View(c.Frame)
+	view, _ := newDialog(c, describeAllEvents(&c.Snapshot)).View(c.Frame)
 	shown := ansi.Strip(view)
 	for _, want := range []string{
 		"entered by: secretary, on laptop-2", c.T(text.HistoryNext) + " · attendance, present: Văn phòng Bộ",

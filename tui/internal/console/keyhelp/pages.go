@@ -77,21 +77,19 @@ func keyHelpLines(f widget.Frame, actions []ui.Action) (lines []string) {
 // OfDialog returns the title and the list of keys that F1 shows for the
 // dialog d. The list is nil if F1 does not open the help over d.
 func OfDialog(d dialog.Dialog) (lang.Text, []ui.Action) {
-	switch d := d.(type) {
-	case *dialog.Form:
+	switch t := dialog.TraitsOf(d); {
+	case t.IsForm:
 		return text.HelpForm, slices.Concat(fieldKeys, formKeys)
-	case *dialog.Pick:
+	case t.IsList:
 		return text.HelpPick, pickKeys
-	case *dialog.Confirm:
-		if d.AllowsTyping() { // the help takes sentences too
-			return text.HelpQuestion, answerKeys(d)
-		}
+	case t.IsQuestion && !t.StopsTyping: // the help takes sentences too
+		return text.HelpQuestion, answerKeys(d)
 	}
 	return lang.Text{}, nil
 }
 
 // answerKeys returns the keys that confirm and cancel question.
-func answerKeys(question *dialog.Confirm) (keys []ui.Action) {
+func answerKeys(question dialog.Dialog) (keys []ui.Action) {
 	_, answers := question.Keys()
 	for _, k := range answers {
 		keys = append(keys, ui.Action{Keys: []string{k.Name}, Command: text.AdHoc(k.Description)})
@@ -101,9 +99,8 @@ func answerKeys(question *dialog.Confirm) (keys []ui.Action) {
 
 // namesHelp reports whether the footer ends with F1. That of a question keeps the space for its answers.
 func (c Context) namesHelp() bool {
-	_, isQuestion := c.Dialog.(*dialog.Confirm)
 	_, keys := OfDialog(c.Dialog)
-	return c.Dialog == nil || (keys != nil && !isQuestion)
+	return c.Dialog == nil || (keys != nil && !c.Dialog.Traits().IsQuestion)
 }
 
 var fieldKeys = []ui.Action{

@@ -45,6 +45,17 @@ func (d *testSlideDialog) Keys() (next dialog.Key, all []dialog.Key) {
 	return next, []dialog.Key{next, {Name: render.SwitchKey, Description: d.slides.SwitchLabel(d.frame)}}
 }
 
+// Traits implements [dialog.Dialog].
+func (*testSlideDialog) Traits() dialog.Traits { return dialog.Traits{} }
+
+// Line implements [dialog.Dialog]. Characters are ignored.
+func (*testSlideDialog) Line(bool) (dialog.Line, bool) { return dialog.Line{}, false }
+
+// Describe implements [dialog.Dialog].
+func (*testSlideDialog) Describe() dialog.Content {
+	return dialog.Content{Title: dialog.OtherTitle}
+}
+
 // ToControlStrip implements [dialog.StripDialog].
 func (d *testSlideDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	s := widget.ControlStrip{Title: f.T(text.TestSlideHeading)}

@@ -26,11 +26,10 @@ type StrayHelp struct {
 // help, Handle returns the request that closes the help and types that rest again. Otherwise it returns nil.
 func (h *StrayHelp) Handle(c Context, msg tea.Msg) request.Request {
 	key, _ := msg.(tea.KeyPressMsg)
-	_, inPrivateNote := c.Top().(*dialog.PrivateNote)
-	if inPrivateNote || erases(key) || key.String() == keyhelp.HelpKey {
+	if dialog.TraitsOf(c.Top()).IsPrivateNote() || erases(key) || key.String() == keyhelp.HelpKey {
 		return nil
 	}
-	if !dialog.HasTopics(c.Top()) {
+	if !dialog.TraitsOf(c.Top()).IsHelp {
 		*h = StrayHelp{previous: key.Text}
 		return nil
 	}

@@ -20,6 +20,17 @@ type stickQuestion struct {
 	refused Refusal
 }
 
+// Traits implements [dialog.Dialog].
+func (*stickQuestion) Traits() dialog.Traits {
+	return dialog.Traits{BlocksCommands: true, IsOneOff: true}
+}
+
+// Line implements [dialog.Dialog]. Nothing may be written until the records agree.
+func (*stickQuestion) Line(bool) (dialog.Line, bool) { return dialog.Line{}, false }
+
+// Describe implements [dialog.Dialog].
+func (*stickQuestion) Describe() dialog.Content { return dialog.Content{Title: dialog.OtherTitle} }
+
 // ask returns a request that opens the question about a copy with the given status.
 func (w *StickWatch) ask(c Context, status meeting.CopyStatus, refused Refusal) request.Request {
 	q := &stickQuestion{status: status, refused: refused}

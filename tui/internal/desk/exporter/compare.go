@@ -15,7 +15,7 @@ import (
 // compareBefore returns a request that leads to write. If one of the named documents disagrees with another,
 // or lacks an edit, the secretary first sees how.
 func compareBefore(documents []string, write request.Request) ui.Calculate {
-	return func(c *ui.Context) request.Request {
+	return func(c *ui.Snapshot) request.Request {
 		all := minutes.EditedResults(c, c.Meeting, documents)
 		if all == nil {
 			return write

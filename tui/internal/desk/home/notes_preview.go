@@ -91,8 +91,16 @@ func (p *notesPreview) reread() {
 	p.err = err
 }
 
-// HasUnsavedChanges implements [dialog.Changer]. Nothing is saved until the notes are opened as a page.
-func (*notesPreview) HasUnsavedChanges() bool { return true }
+// Traits implements [dialog.Dialog].
+func (*notesPreview) Traits() dialog.Traits { return dialog.Traits{CollectsAnswers: true} }
+
+// Line implements [dialog.Dialog]. Characters are commands.
+func (*notesPreview) Line(bool) (dialog.Line, bool) { return dialog.Line{}, false }
+
+// Describe implements [dialog.Dialog]. Nothing is saved until the notes are opened as a page.
+func (*notesPreview) Describe() dialog.Content {
+	return dialog.Content{Title: dialog.OtherTitle, HasUndraftedInput: true}
+}
 
 // Keys implements [dialog.Dialog]. It offers Enter only if the roles can be read.
 func (p *notesPreview) Keys() (next dialog.Key, all []dialog.Key) {

@@ -60,7 +60,7 @@ func recordConfidentiality(c *ui.Context, it *meeting.Item, session meeting.Clos
 		return nil, err
 	}
 
-	move := minutes.MoveResultsIntoConfidentialItem(c.Meeting, it)
+	move := minutes.MoveResultsIntoConfidentialItem(c.Meeting, c.Entries(), it)
 	if c.CheckFunc(move)() != nil { // nothing needs to move, or the minutes are signed
 		return record, nil
 	}

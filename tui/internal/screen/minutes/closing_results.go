@@ -14,7 +14,7 @@ import (
 
 // resultsToCompare lists, for the question before signing, each result that was corrected after it was
 // declared, or whose words differ from those of the record.
-func resultsToCompare(c *ui.Context) (l bulletList) {
+func resultsToCompare(c *ui.Snapshot) (l bulletList) {
 	m := c.Meeting
 	if c.VisibleToRoom {
 		m = m.Public()
@@ -33,7 +33,7 @@ func resultsToCompare(c *ui.Context) (l bulletList) {
 
 // changesSinceDeclaration returns the words of results that were corrected after the vote, and the
 // outcomes of confidential votes that the secretary reported in public. All documents agree on these.
-func changesSinceDeclaration(c *ui.Context, m *meeting.Meeting) (results []EditedResult) {
+func changesSinceDeclaration(c *ui.Snapshot, m *meeting.Meeting) (results []EditedResult) {
 	for _, r := range m.Rounds {
 		add := func(declared, printed string) {
 			results = append(results, EditedResult{
@@ -57,7 +57,7 @@ func changesSinceDeclaration(c *ui.Context, m *meeting.Meeting) (results []Edite
 
 // correctedResults returns the full record's note on each correction of a count, a rule or a base.
 // Concise minutes omit some of these notes.
-func correctedResults(c *ui.Context, m *meeting.Meeting) (results []EditedResult) {
+func correctedResults(c *ui.Snapshot, m *meeting.Meeting) (results []EditedResult) {
 	for _, change := range m.NetResultChanges() {
 		if note := minutes.ResultChangeNote(m, change); note != "" && !change.KeepsResult() {
 			heading := roomview.VoteHeading(c.Frame, change.Vote())

@@ -59,7 +59,7 @@ type Facts struct {
 
 	// These are needed only while no dialog is open.
 	NextStep    ui.Action
-	Undo        func() ui.Action // slow; nil unless [Display.OffersUndo] is true
+	Undo        func() ui.Action // slow after a large correction
 	HomeActions []ui.Action
 }
 
@@ -102,19 +102,6 @@ func (d *Display) Draw() (view tea.View, dialogs image.Rectangle) {
 
 	console := s.drawConsole(c)
 	return d.Terminal.NewView(widget.FitBlock(console.Lines, s.W, s.H), console.Cursor), console.DialogBounds
-}
-
-// OffersUndo reports whether a frame with the given line has a place for the meeting's undo.
-func (d *Display) OffersUndo(c *ui.Context, line typing.View) bool {
-	if d.Dialogs.Top() != nil || !d.Screens.IsOpen() {
-		return false
-	}
-	if d.Screens.IsConsoleCovered() {
-		return d.Room.Strip().FollowsStep
-	}
-
-	typed, _ := line.Typed()
-	return typed == "" && !d.undoesTyping(c)
 }
 
 // undoesTyping reports whether Ctrl+Z would go to the editor.

@@ -21,7 +21,7 @@ type Scene struct {
 	Dialogs []dialog.Dialog // all that may return, even if a command has set them aside
 	Seq     uint64          // see Path.Seq
 
-	IsAside    bool // Top is not to be opened again; see dialog.IsRepeatable
+	IsAside    bool // Top is not to be opened again; see dialog.Traits.IsOneOff
 	IsNextStep bool // Top performs the next step
 
 	Start func() Start            // returns the state for a path that begins now
@@ -88,21 +88,11 @@ func (t *Tracker) enter(now Scene) {
 		return
 	}
 
-	title, _ := dialog.Describe(now.Top)
-	t.path.Legs = append(t.path.Legs, Leg{Title: title})
-
-	key, _ := draftOf(now.Top)
-	if _, isKnown := t.path.Drafts[key]; key != "" && !isKnown {
-		t.path.Drafts[key] = now.Draft(key)
+	c := now.Top.Describe()
+	t.path.Legs = append(t.path.Legs, Leg{Title: c.Title})
+	if _, isKnown := t.path.Drafts[c.DraftKey]; c.DraftKey != "" && !isKnown {
+		t.path.Drafts[c.DraftKey] = now.Draft(c.DraftKey)
 	}
-}
-
-// draftOf returns the key and the text of the draft that d keeps for itself. The key is "" if it has none.
-func draftOf(d dialog.Dialog) (key, text string) {
-	if drafter, ok := d.(dialog.Drafter); ok {
-		return drafter.InputToAutosave()
-	}
-	return "", ""
 }
 
 // BeforeMenu returns the path as it was before the open menu, for [Tracker.Return].
@@ -125,7 +115,7 @@ func (t *Tracker) Return(p Path, d dialog.Dialog) {
 		t.Lose()
 		return
 	}
-	t.path.Legs[len(p.Legs)-1].Title, _ = dialog.Describe(d)
+	t.path.Legs[len(p.Legs)-1].Title = d.Describe().Title
 }
 
 // Draft returns the path, encoded for [Decode]. It returns "" if no dialog is to return.
@@ -134,16 +124,13 @@ func (t *Tracker) Draft() string {
 		return ""
 	}
 
-	p := t.path
-	p.Title, p.Typed = dialog.Describe(t.end)
-	if p.Typed == "" && dialog.LapsesOnRestart(t.end) {
+	p, c := t.path, t.end.Describe()
+	if c.Typed == "" && t.end.Traits().LapsesOnRestart {
 		return ""
 	}
 
-	key, drafted := draftOf(t.end)
-	p.IsKept = p.Typed != "" && key != "" && drafted != ""
-	hasInput := p.Typed != "" || dialog.HasUndraftedInput(t.end)
-	p.IsOnlyCopy = hasInput && !p.IsKept && !dialog.IsMenu(t.end)
+	p.Title, p.Typed, p.IsKept = c.Title, c.Typed, c.Typed != "" && c.DraftKey != "" && c.Draft != ""
+	p.IsOnlyCopy = (c.Typed != "" || c.HasUndraftedInput) && !p.IsKept && !t.end.Traits().IsMenu
 	encoded, _ := json.Marshal(p) // strings and numbers cannot fail
 	return string(encoded)
 }

@@ -129,7 +129,8 @@ func (u *Unfinished) Follow(dialogs *dialog.Stack) {
 		u.lost = nil
 	}
 
-	forms := slices.DeleteFunc(open, func(d dialog.Dialog) bool { return !isFormOrPreview(d) })
+	// A picker holds no more than the name of a file, and may follow an answer that has been saved.
+	forms := slices.DeleteFunc(open, func(d dialog.Dialog) bool { return !d.Traits().CollectsAnswers })
 	if len(forms) == 0 {
 		u.answers = nil
 	}
@@ -141,21 +142,11 @@ func (u *Unfinished) Follow(dialogs *dialog.Stack) {
 	}
 }
 
-// isFormOrPreview reports whether d is a form or a preview. A picker holds no more than the name of a file,
-// and like a message it may follow an answer that has been saved.
-func isFormOrPreview(d dialog.Dialog) bool {
-	switch d.(type) {
-	case *dialog.Form, dialog.Changer:
-		return true
-	}
-	return false
-}
-
 // note replaces the answer of d with its present input, or removes that answer if d has none.
 func (u *Unfinished) note(d dialog.Dialog) {
-	_, typed := dialog.Describe(d)
-	present := answer{title: identify(d), Typed: typed, Agenda: newmeeting.AgendaIn(d)}
-	switch at, hasInput := u.indexOf(d), dialog.HasUndraftedInput(d); {
+	c := d.Describe()
+	present := answer{title: identify(d), Typed: c.Typed, Agenda: newmeeting.AgendaIn(d)}
+	switch at, hasInput := u.indexOf(d), c.HasUndraftedInput; {
 	case hasInput && at >= 0:
 		u.answers[at] = present
 	case hasInput:
@@ -172,10 +163,7 @@ func (u *Unfinished) indexOf(d dialog.Dialog) int {
 }
 
 // identify returns a text that tells d from the other open dialogs. It is never stored.
-func identify(d dialog.Dialog) string {
-	title, _ := dialog.Describe(d)
-	return fmt.Sprintf("%T %s", d, title)
-}
+func identify(d dialog.Dialog) string { return fmt.Sprintf("%T %s", d, dialog.Describe(d).Title) }
 
 // Save returns the command that saves the answers, or nil if they are unchanged or a save is under way.
 func (u *Unfinished) Save() tea.Cmd {

@@ -55,14 +55,8 @@ func (v *Saver) FinishLate(late *Save) request.Request {
 // currentInput returns the current text of the dialog and draft from which s
 // was made. Comparing it with s.input shows whether the user has typed more.
 func (v *Saver) currentInput(s *Save) string {
-	input := ""
-	switch d := s.Source.(type) {
-	case *dialog.Form:
-		input = d.AllText()
-	case dialog.Drafter:
-		_, input = d.InputToAutosave()
-	}
-	return input + v.Ledger.Drafts[s.DraftKey]
+	c := dialog.Describe(s.Source)
+	return c.Text + c.Draft + v.Ledger.Drafts[s.DraftKey]
 }
 
 // WasEditedSince reports whether the user has typed more since s began. s may be nil.

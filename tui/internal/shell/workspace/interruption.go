@@ -4,7 +4,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/due"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/widget/dialog"
 )
 
 // editingState says how the minutes editor came to be shown or left.
@@ -60,8 +59,7 @@ func (w *Workspace) ReturnToScreenBeforeEditor() {
 // Cancelling the form for counting a show of hands also switches back, so that
 // the user can type up the discussion. nextDue returns the step that F4 has reached.
 func (w *Workspace) ReturnToEditorAfterInterruption(nextDue func(*ui.Context) due.Step) {
-	_, inNote := w.Dialogs.Top().(*dialog.PrivateNote)
-	if inNote || dialog.IsMenu(w.Dialogs.Top()) || !w.IsOpen() { // neither is part of the task
+	if t := w.Dialogs.Traits(); t.IsPrivateNote() || t.IsMenu || !w.IsOpen() { // neither is part of the task
 		return
 	}
 

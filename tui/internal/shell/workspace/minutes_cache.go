@@ -45,7 +45,8 @@ func (w *Workspace) ShortNameCount(c *ui.Context) int {
 	if w.cache.abbreviations != c.Abbreviations {
 		w.cache.shortNames, w.cache.abbreviations = ui.Memo[int]{}, c.Abbreviations
 	}
-	return w.cache.shortNames.Of(w.Meeting(), func(*meeting.Meeting) int { return editorpane.CountShortNames(c) })
+	count := func(*meeting.Meeting) int { return editorpane.CountShortNames(&c.Snapshot) }
+	return w.cache.shortNames.Of(w.Meeting(), count)
 }
 
 // PeopleLackingHonorific returns the people whom the minutes would name

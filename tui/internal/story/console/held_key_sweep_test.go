@@ -32,7 +32,7 @@ func outcomeOfHold(t *testing.T, sc story.Scenario, isMirrored bool, key string,
 	s := open(t, sc.Events).WithTimers().Press(sc.KeysFor(lang.Vietnamese)...)
 	s.Pause(2 * time.Second)
 	controls, end := s.App.Controls(), s.Elapsed+3*time.Second
-	inText := controls.IsInEditor() || dialog.TakesText(controls.Dialog())
+	inText := controls.IsInEditor() || dialog.TraitsOf(controls.Dialog()).TakesText()
 	if (inText && slices.Contains(textKeys, key)) || (controls.IsInEditor() && key == "enter") {
 		return ""
 	}

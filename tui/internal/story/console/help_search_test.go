@@ -98,7 +98,7 @@ func TestHelp_NeverMinutesSearch(t *testing.T) {
 				s.Press(search, "enter")
 			}
 			s.Press(rapid.SampledFrom(searches).Draw(r, "abandoned"), "esc")
-			s.Assert(!dialog.HasTopics(s.App.Controls().Dialog()), "Esc did not leave the help")
+			s.Assert(!dialog.TraitsOf(s.App.Controls().Dialog()).IsHelp, "Esc did not leave the help")
 			s.Press("f1") // opening a dialog saves any text
 		})
 	})
@@ -218,5 +218,5 @@ func TestHelp_FindsTieInVietnamese(t *testing.T) {
 func TestHelp_DoesNotOpenInPrivateNote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("// Ask Cy", "f1")
 	s.WantText(text.PrivateNoteStrip)
-	s.Assert(!dialog.HasTopics(s.App.Controls().Dialog()), "the help is open")
+	s.Assert(!dialog.TraitsOf(s.App.Controls().Dialog()).IsHelp, "the help is open")
 }

@@ -163,7 +163,7 @@ func TestFailedSave_StaysInHeaderWhileItsDialogIsOpen(t *testing.T) {
 
 	s.Backend.Fail()
 	s.Pause(5 * time.Second) // the draft is saved again
-	s.Assert(dialog.IsStop(s.App.Controls().Dialog()), "no dialog reports the failure")
+	s.Assert(dialog.TraitsOf(s.App.Controls().Dialog()).IsStop, "no dialog reports the failure")
 	s.WantNot(text.AllSaved[lang.Vietnamese])
 
 	s.Press("esc", "enter").WantText(text.AllSaved)

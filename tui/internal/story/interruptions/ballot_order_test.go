@@ -35,7 +35,8 @@ func publicMinutesWithout(t *testing.T, m *meeting.Meeting, item int) string {
 	t.Helper()
 	h := (&storytest.Sitting{T: t, M: m}).Copy()
 	it := h.M.Items[item-1]
-	if edit := minutes.MoveResultsIntoConfidentialItem(h.M, it); edit.Orders != nil {
+	sections := minutes.Sections(h.M, h.M.MinutesStyle())
+	if edit := minutes.MoveResultsIntoConfidentialItem(h.M, sections, it); edit.Orders != nil {
 		h.Record(edit)
 	}
 	h.Record(meeting.ConfidentialitySet{Item: it.ID, Confidential: true})

@@ -108,5 +108,5 @@ func wantHalfTypedName(s *story.Story) {
 	s.T.Helper()
 	const typed = "hu"
 	p := picker(s)
-	s.Assert(dialog.Reopener(p) != nil && p.FilterText() == typed, "the nominee %q is gone", typed)
+	s.Assert(dialog.Describe(p).Reopen != nil && p.FilterText() == typed, "the nominee %q is gone", typed)
 }

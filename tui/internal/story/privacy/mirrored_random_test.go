@@ -295,7 +295,7 @@ func (w *twinSession) answerDialog() {
 		switch d := w.mirrored.App.Controls().Dialog().(type) {
 		case *dialog.Form:
 			w.fillForm(d)
-		case dialog.TextDialog:
+		case *editor.NoteDialog, *dialog.PrivateNote:
 			w.enterPrivateNote()
 			w.enterMarker()
 			w.press("esc")

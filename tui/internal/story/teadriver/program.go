@@ -10,6 +10,7 @@ package teadriver
 import (
 	"errors"
 	"image"
+	"os"
 	"reflect"
 	"regexp"
 	"runtime"
@@ -33,6 +34,9 @@ type Program struct {
 	LargeText func() string
 	// OnKey, if set, is called before the model receives each key press.
 	OnKey func(tea.KeyPressMsg)
+	// DrawsAlways makes the program draw after each message, as Bubble Tea does. Otherwise it draws only
+	// when the test reads the screen. The variable THUKY_DRAW_ALWAYS sets it for every test.
+	DrawsAlways bool
 
 	t        testing.TB
 	model    tea.Model
@@ -55,6 +59,7 @@ type Program struct {
 func Start(t testing.TB, model tea.Model, width, height int, outside ...string) *Program {
 	t.Helper()
 	p := &Program{t: t, model: model, outside: outside, arrived: make(chan tea.Msg, 100)}
+	p.DrawsAlways = os.Getenv("THUKY_DRAW_ALWAYS") != ""
 	p.update(tea.BatchMsg{model.Init()})
 	p.Send(tea.ColorProfileMsg{Profile: colorprofile.TrueColor}, tea.WindowSizeMsg{Width: width, Height: height})
 	return p
@@ -99,6 +104,9 @@ func (p *Program) update(msg tea.Msg) {
 		var cmd tea.Cmd
 		p.model, cmd = p.model.Update(msg)
 		p.queueCommand(cmd)
+		if p.DrawsAlways {
+			p.model.View()
+		}
 	}
 }
 

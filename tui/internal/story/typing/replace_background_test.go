@@ -96,8 +96,8 @@ func TestSigning_LateResultOfRehearsalIsDropped(t *testing.T) {
 
 func TestCalculate_FrameReadsCopyOfMeeting(t *testing.T) {
 	t.Parallel()
-	var got *ui.Context
-	story.Open(t, storytest.AtReport()).Send(ui.Calculate(func(c *ui.Context) request.Request {
+	var got *ui.Snapshot
+	story.Open(t, storytest.AtReport()).Send(ui.Calculate(func(c *ui.Snapshot) request.Request {
 		got = c
 		return nil
 	}))
@@ -112,7 +112,7 @@ func TestCalculate_LaterRequestsOfBatchFollowResult(t *testing.T) {
 	var order []int
 	step := func(n int) request.Request { return request.Call(func() { order = append(order, n) }) }
 	calculate := func(result ...request.Request) request.Request {
-		return ui.Calculate(func(*ui.Context) request.Request { return request.Batch(result) })
+		return ui.Calculate(func(*ui.Snapshot) request.Request { return request.Batch(result) })
 	}
 
 	story.Open(t, storytest.AtReport()).Send(request.Batch{
@@ -126,7 +126,7 @@ func TestCalculate_LaterRequestsOfBatchFollowResult(t *testing.T) {
 func TestCalculate_PanicLeavesFooterToLaterWork(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) { o.OnPanic = func(error, []byte) {} })
-	s.Send(ui.Calculate(func(*ui.Context) request.Request { panic("test") }))
+	s.Send(ui.Calculate(func(*ui.Snapshot) request.Request { panic("test") }))
 	s.Press("esc")
 
 	s.HoldCommands()

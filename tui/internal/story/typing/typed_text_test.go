@@ -167,7 +167,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	before := len(s.M().Trail())
 	s.Press(slices.Repeat([]string{"tab"}, path.tabs)...)
 	target, field := form.Focused()
-	if dialog.TakesNames(form) {
+	if dialog.TraitsOf(form).TakesNames {
 		pasteTwoNames(s, form, path.label)
 		e.paste = e.paste && !strings.Contains(e.text, ";") // that would be a list too
 	} else if field.TextBox.Lines <= 1 && !field.TextBox.Markup {

@@ -59,7 +59,7 @@ func perform(s *story.Story, script string) (keys, dialogs int) {
 			keys += s.Presses - pressed
 		}
 		after := s.App.Controls().Dialog()
-		asksAgain := dialog.TakesName(before) && dialog.TakesName(after)
+		asksAgain := dialog.TraitsOf(before).TakesFreeText && dialog.TraitsOf(after).TakesFreeText
 		if after != nil && after != before && !asksAgain {
 			dialogs++
 		}

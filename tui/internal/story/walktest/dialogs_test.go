@@ -72,7 +72,7 @@ func (w *walker) watchForDialog(key string) func() {
 		if len(w.events()) != recorded || hasCorrected {
 			step = ""
 		}
-		_, typed := dialog.Describe(w.dialog())
+		typed := dialog.Describe(w.dialog()).Typed
 		name := fmt.Sprintf("%s step=%t mirrored=%t", w.nameOfDialog(), step != "", w.route.mirrored)
 		w.visits = append(w.visits, visit{
 			scenario: w.route.scenario, name: name, inputs: slices.Clip(w.inputs), source: sourceOf(w.dialog()),

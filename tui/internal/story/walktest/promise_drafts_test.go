@@ -8,7 +8,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/retrace"
@@ -33,7 +35,7 @@ func (v visit) checkDrafts(t *testing.T, spots []spot) {
 
 		box, typed := drawing(s), entered(s)
 		v.restart(s, changesLanguage)
-		isBack := top(s) != nil && entered(s) == typed && (typed != "" || dialog.HasUndraftedInput(top(s)))
+		isBack := top(s) != nil && entered(s) == typed && (typed != "" || top(s).Describe().HasUndraftedInput)
 		if typed == "" && !changesLanguage { // ticks and previews can be compared only as they are drawn
 			isBack = top(s) != nil && drawing(s) == box
 		}
@@ -71,20 +73,23 @@ func enterEverywhere(s *story.Story, spots []spot) bool {
 	case *dialog.Checks:
 		s.Press("space")
 	case *dialog.Pick:
-		if !dialog.TakesName(d) {
+		if !dialog.TraitsOf(d).TakesFreeText {
 			return false
 		}
 		s.Paste(marker)
 	case *dialog.Confirm:
-		if !dialog.TakesText(d) {
+		if !dialog.TraitsOf(d).TakesText() {
 			return false
 		}
 		s.Paste(marker)
-	case dialog.ResumableText, *dialog.PrivateNote:
+	case *editor.NoteDialog, *dialog.PrivateNote:
 		s.Paste(marker)
-	case *dialog.Reader, *dialog.Preview, dialog.Searcher, dialog.Recorder:
+	case *dialog.Reader, *dialog.Preview, *history.Dialog:
 		return false
 	default: // in the preview of a file, leave a row out
+		if d.Traits().RecordsAtOnce != nil {
+			return false
+		}
 		s.Press("home", "down", story.Sign("-"))
 	}
 	return top(s) == d && drawing(s) != before

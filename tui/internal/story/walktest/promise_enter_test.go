@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -52,7 +53,7 @@ func changesTo(d dialog.Dialog) [][]string {
 		}
 		word, _, _ := strings.Cut(d.Listed()[len(d.Listed())-1].Label, " ") // it may fit several rows
 		return [][]string{{unknown}, {word}}
-	case dialog.Searcher:
+	case *history.Dialog:
 		return [][]string{{unknown}}
 	}
 
@@ -71,7 +72,7 @@ func checkEffectOfEnter(s *story.Story, where string) {
 	box, record, refusal, focus := drawing(s), recorded(s), c.Refusal(), focusIn(form)
 	isBlocked := c.Gathered() != ""
 	s.Press("enter")
-	if dialog.IsMenu(d) && showsError(s) { // a drastic command asks for a second Enter
+	if dialog.TraitsOf(d).IsMenu && showsError(s) { // a drastic command asks for a second Enter
 		s.Press("enter")
 	}
 	if s.Ended() {

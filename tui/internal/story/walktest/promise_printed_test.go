@@ -55,7 +55,7 @@ func (v visit) checkPrintedValues(t *testing.T, spots []spot) {
 	case *dialog.Grid:
 		spots = spots[:1] // one function reads every cell
 	case *dialog.Confirm:
-		if !dialog.TakesText(d) {
+		if !dialog.TraitsOf(d).TakesText() {
 			return
 		}
 	default:

@@ -85,7 +85,7 @@ func (v visit) checkArrows(t *testing.T, spots []spot) {
 	for _, key := range []string{"down", "up", "down"} {
 		for range spots {
 			if top(s.Press(key)) != d {
-				s.Assert(dialog.ForwardsKeys(d), "%s closes the dialog", key)
+				s.Assert(dialog.TraitsOf(d).ForwardsKeys, "%s closes the dialog", key)
 				return
 			}
 			s.Assert(entered(s) == values && recorded(s) == record, "%s enters %q", key, entered(s))

@@ -158,7 +158,7 @@ func showsError(s *story.Story) bool {
 
 // entered returns the values that have been entered in the open dialog.
 func entered(s *story.Story) string {
-	_, typed := dialog.Describe(top(s))
+	typed := dialog.Describe(top(s)).Typed
 	return typed
 }
 

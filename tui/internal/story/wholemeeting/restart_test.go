@@ -76,7 +76,7 @@ func (m sample) baseline(t *testing.T) baseline {
 			b.outcomes[i] = s.outcome()
 		case next.kind != waitUntil && len(s.Backend.Order) > 0:
 			c := s.App.Controls()
-			isClosing := dialog.LapsesOnRestart(c.Dialog())
+			isClosing := dialog.TraitsOf(c.Dialog()).LapsesOnRestart
 			b.points = append(b.points, point{i + 1, s.Backend.Clone(), s.Now(), c.NextStep(), isClosing})
 		}
 	}

@@ -1,11 +1,28 @@
 package dialog
 
 import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/widget/request"
 )
 
-// This file has the keys and key labels that a caller may add to a form.
+// formKeys holds the keys and pastes that a caller has added to a [Form].
+type formKeys struct {
+	alternatives map[string]request.Request                   // by key, results that discard the values
+	handovers    map[string]func([]string) request.Request    // by key, results that take the unsaved values
+	afterEnter   func(result request.Request) request.Request // extends the result if Enter saves; may be nil
+	commands     []Key                                        // the shortcuts that the menu lists
+	footerKeys   []Key                                        // those that the footer names too
+	saveKey      saveKey
+	jumpKey      jumpKey
+	keyFromStep  tea.KeyPressMsg // opens the form from the dialog of the next step
+
+	attachment *Attachment     // takes a long paste or a file; may be nil
+	onPaste    func()          // called for each paste; may be nil
+	locale     *meeting.Locale // of the typed text; nil for that of the open meeting
+}
 
 // WithAlternative adds a shortcut that switches to another way of entering the
 // same data. Pressing the key closes the form, with the given request as its

@@ -85,10 +85,21 @@ func cloneCells(cells [][]string) [][]string {
 	return slice.Map(cells, func(row []string) []string { return append([]string(nil), row...) })
 }
 
-// InputToAutosave implements [Drafter]. The text is a JSON object of the
-// changed cells by row key and column key, including a valid value that is
-// still being typed. It is empty if nothing has changed.
-func (g *Grid) InputToAutosave() (key, text string) {
+// Traits implements [Dialog].
+func (*Grid) Traits() Traits { return Traits{Typing: Fields, TakesRows: true} }
+
+// Line implements [Dialog]. Every character goes to a cell.
+func (*Grid) Line(bool) (Line, bool) { return Line{}, false }
+
+// Describe implements [Dialog].
+func (g *Grid) Describe() Content {
+	draft := g.draft()
+	return Content{Title: g.title, Typed: draft, DraftKey: g.draftKey, Draft: draft}
+}
+
+// draft returns a JSON object of the changed cells by row key and column key, including a valid
+// value that is still being typed. It returns "" if nothing has changed.
+func (g *Grid) draft() string {
 	changes := map[string]map[string]string{}
 	for i, r := range g.spec.Rows {
 		for j, c := range g.spec.Cols {
@@ -108,10 +119,10 @@ func (g *Grid) InputToAutosave() (key, text string) {
 		}
 	}
 	if len(changes) == 0 {
-		return g.draftKey, ""
+		return ""
 	}
 	encoded, _ := json.Marshal(changes) // Maps of strings always encode.
-	return g.draftKey, string(encoded)
+	return string(encoded)
 }
 
 // Update implements [Dialog]. Cancelling a changed grid takes two presses of
@@ -122,7 +133,7 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	g.cancelPending = false
 
 	if paste, ok := msg.(tea.PasteMsg); ok {
-		if _, draft := g.InputToAutosave(); draft == "" && g.spec.Import != nil {
+		if g.draft() == "" && g.spec.Import != nil {
 			if result := g.spec.Import(paste.Content); result != nil {
 				return true, result
 			}
@@ -143,10 +154,9 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 	}
 
-	_, draft := g.InputToAutosave()
 	switch k := key.String(); k {
 	case "esc":
-		if cancelPending || draft == "" {
+		if cancelPending || g.draft() == "" {
 			return true, nil
 		}
 		g.cancelPending = true

@@ -107,7 +107,7 @@ func TestGrid_Navigation(t *testing.T) {
 			t.Fatalf("step %d, %s: the cursor is on %d, %d", i, step.key, g.row, g.col)
 		}
 	}
-	if _, draft := g.InputToAutosave(); draft != "" {
+	if draft := g.Describe().Draft; draft != "" {
 		t.Errorf("navigation changed cells: %s", draft)
 	}
 }
@@ -244,20 +244,20 @@ func TestGrid_SavesAndRestoresDraft(t *testing.T) {
 	g := newTestGrid("")
 	sendAll(g, keyPress(tea.KeyDelete), right)
 	sendAll(g, keyPresses("57")...)
-	name, draft := g.InputToAutosave()
+	name, draft := g.Describe().DraftKey, g.Describe().Draft
 	if name != "bảng" || draft != `{"một":{"a":"","b":"57"}}` {
 		t.Fatalf("the draft is %s: %s", name, draft)
 	}
 	newTestGrid(draft).wantRows(t, "· 57 ·", "21 · ·")
 	sendAll(g, keyPresses("0")...) // 570 is invalid.
-	if _, half := g.InputToAutosave(); half != `{"một":{"a":""}}` {
+	if half := g.Describe().Draft; half != `{"một":{"a":""}}` {
 		t.Errorf("with an invalid value in the editor, the draft is %s", half)
 	}
 	again := newTestGrid(draft)
 	sendAll(again, keyPresses("11")...)
 	sendAll(again, right)
 	sendAll(again, keyPresses("12")...)
-	if _, same := again.InputToAutosave(); same != "" {
+	if same := again.Describe().Draft; same != "" {
 		t.Errorf("no cell has changed, but the draft is %s", same)
 	}
 	for _, broken := range []string{"{", `{"ai":{"a":"1"}}`, `{"một":{"z":"1"}}`} {

@@ -28,24 +28,11 @@ func (p *Pick) OnList(result func(rows []string) request.Request) *Pick {
 	return p
 }
 
-// TakesNames reports whether the input that has the focus in d is one line for a
-// name, or for several. d may be nil.
-func TakesNames(d Dialog) bool {
-	switch d := focusedIn(d).(type) {
-	case *Pick:
-		return d.names.takesNew
-	case *Form:
-		field := d.fields[d.focus]
-		return field.TextBox.Lines <= 1 && (field.Names.IsName || len(field.Names.Known.Expected) > 0)
-	}
-	return false
-}
-
 // pastedList returns the rows of msg if it pastes a list where d takes names, and
 // otherwise nil. Line breaks separate the rows. In a single line, semicolons do.
 func pastedList(d Dialog, msg tea.Msg) []string {
 	paste, ok := msg.(tea.PasteMsg)
-	if !ok || !TakesNames(d) {
+	if !ok || !d.Traits().TakesNames {
 		return nil
 	}
 	content := cleanPaste(paste.Content)
@@ -84,7 +71,7 @@ func offerList(d Dialog, rows []string) (done bool, _ request.Request) {
 	if p, ok := focusedIn(d).(*Pick); ok {
 		return p.offerList(rows)
 	}
-	return FormIn(d).offerList(rows) // TakesNames admits no other dialog
+	return FormIn(d).offerList(rows) // no other dialog takes names
 }
 
 func (p *Pick) offerList(rows []string) (done bool, _ request.Request) {

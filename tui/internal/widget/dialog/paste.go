@@ -104,12 +104,6 @@ func (fm *Form) OnPaste(do func()) *Form {
 	return fm
 }
 
-// WatchesPastes reports whether d is a form with [Form.OnPaste].
-func WatchesPastes(d Dialog) bool {
-	form, ok := d.(*Form)
-	return ok && form.onPaste != nil
-}
-
 // PasteOnOneLine returns the words that a field of one line makes of paste, without any space around them.
 func PasteOnOneLine(f widget.Frame, paste tea.PasteMsg) string {
 	repaired, _ := repairInput(f, nil, paste).(tea.PasteMsg)
@@ -120,14 +114,12 @@ func PasteOnOneLine(f widget.Frame, paste tea.PasteMsg) string {
 func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {
 	case *Form:
-		if d.attachment.acceptsPaste(content) {
-			return nil
-		}
 		return d.checkPaste(content)
-	case TextDialog:
-		return checkSize(d.Text()+content, meeting.MaxText)
 	case *Grid:
 		return checkSize(content, maxListChars)
+	}
+	if d.Traits().IsEditor() {
+		content = d.Describe().Text + content
 	}
 	return checkSize(content, meeting.MaxText)
 }
@@ -135,7 +127,10 @@ func checkPaste(d Dialog, content string) error {
 // checkPaste returns an error if the focused field cannot accept content.
 func (fm *Form) checkPaste(content string) error {
 	field, in := fm.fields[fm.focus], fm.inputs[fm.focus]
-	if in == nil {
+	switch {
+	case fm.attachment.acceptsPaste(content):
+		return nil
+	case in == nil:
 		return text.ErrPasteChoice
 	}
 	limit := meeting.MaxText

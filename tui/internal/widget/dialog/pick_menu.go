@@ -109,9 +109,3 @@ func (p *Pick) preferredRows() (rows int) {
 
 // IsMenu reports whether p was made by [NewMenu].
 func (p *Pick) IsMenu() bool { return p.menu != nil }
-
-// IsMenu reports whether d, which may be nil, was made by [NewMenu].
-func IsMenu(d Dialog) bool {
-	p, ok := d.(*Pick)
-	return ok && p.IsMenu()
-}

@@ -60,3 +60,12 @@ func (d *Preview) Keys() (next Key, all []Key) {
 	next = Key{Name: "enter", Description: d.verb}
 	return next, []Key{next, {Name: "esc", Description: text.ReviewBack}}
 }
+
+// Traits implements [Dialog].
+func (*Preview) Traits() Traits { return Traits{} }
+
+// Line implements [Dialog]. Characters are ignored.
+func (*Preview) Line(bool) (Line, bool) { return Line{}, false }
+
+// Describe implements [Dialog].
+func (*Preview) Describe() Content { return Content{Title: OtherTitle} }

@@ -23,15 +23,25 @@ func NewPrivateNote(save func(line string, isFinished bool)) *PrivateNote {
 	return n
 }
 
-// Text implements [TextDialog].
-func (n *PrivateNote) Text() string { return widget.NoteMark + " " + n.line.value() }
+// Traits implements [Dialog]. The note has a draft of its own, which a restart records.
+func (*PrivateNote) Traits() Traits {
+	return Traits{Typing: PrivateText, TakesRows: true, IsOneOff: true}
+}
+
+// Line implements [Dialog]. Every character goes to the note.
+func (*PrivateNote) Line(bool) (Line, bool) { return Line{}, false }
+
+// Describe implements [Dialog].
+func (n *PrivateNote) Describe() Content {
+	return Content{Title: OtherTitle, Text: widget.NoteMark + " " + n.line.value()}
+}
 
 // Update implements [Dialog]. Enter and Esc both end the note, and keep it.
 func (n *PrivateNote) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, _ := msg.(tea.KeyPressMsg)
 	ends := key.Code == tea.KeyEnter || key.Code == tea.KeyEscape
 	n.line.update(msg)
-	return ends, request.Call(func() { n.save(n.Text(), ends) })
+	return ends, request.Call(func() { n.save(n.Describe().Text, ends) })
 }
 
 // View implements [Dialog].
@@ -59,12 +69,6 @@ func (*PrivateNote) ToControlStrip(widget.Frame) widget.ControlStrip {
 	return widget.ControlStrip{Input: in}
 }
 
-// A Searcher is a [Dialog] of another package with one line for a search.
-type Searcher interface {
-	// Query returns the text of that line.
-	Query() string
-}
-
 // TextBeforeCursor returns the part of the focused line of d that typing would follow, which
 // is empty if d takes no text. isPath reports whether that line names a file or folder.
 func TextBeforeCursor(d Dialog, f widget.Frame) (before string, isPath bool) {
@@ -73,8 +77,9 @@ func TextBeforeCursor(d Dialog, f widget.Frame) (before string, isPath bool) {
 		return newControlStripInput("", d.filter).BeforeCursor(), d.takesPath
 	case *Form:
 		isPath = d.fields[d.focus].TextBox.IsPath
-	case Searcher:
-		return d.Query(), false
+	}
+	if d.Traits().Typing == Search {
+		return d.Describe().Text, false
 	}
 	if in := ControlStripFor(d, f).Input; in != nil {
 		before = in.BeforeCursor()

@@ -32,3 +32,14 @@ func (w *BusyNotice) View(f widget.Frame) (string, *tea.Cursor) {
 // Keys implements [Dialog]. There are no keys, so the message takes the place
 // of the next-step hint.
 func (w *BusyNotice) Keys() (next Key, all []Key) { return Key{Description: lang.Same(w.message)}, nil }
+
+// Traits implements [Dialog].
+func (*BusyNotice) Traits() Traits {
+	return Traits{BlocksCommands: true, IsOneOff: true, IsAside: true}
+}
+
+// Line implements [Dialog]. Characters are ignored.
+func (*BusyNotice) Line(bool) (Line, bool) { return Line{}, false }
+
+// Describe implements [Dialog].
+func (*BusyNotice) Describe() Content { return Content{Title: OtherTitle} }

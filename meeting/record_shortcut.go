@@ -47,7 +47,8 @@ func (m *Meeting) needsArrangedLines(next Event) bool {
 }
 
 // endsShortcuts reports whether, from b onwards, the state may depend on when the typed lines were arranged
-// or the meeting was rebuilt. A replay must then do both exactly when the live meeting did.
+// or the meeting was rebuilt. A replay must then do both exactly when the live meeting did. A test fails for
+// a new event until its author has decided this.
 func endsShortcuts(b Body) bool {
 	switch b := b.(type) {
 	case CountReopened: // it notes the order of the decisions

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -159,5 +160,43 @@ func TestFold_KeepsSlipIfItsUndoIsInvalid(t *testing.T) {
 	got, err := Fold(append(r.events, r.forge(Undone{1}, r.now)))
 	if err == nil || !reflect.DeepEqual(got, r.m) {
 		t.Errorf("the error is %v, and the state is\n%s\nwant\n%s", err, dumpJSON(got), dumpJSON(r.m))
+	}
+}
+
+// shortcutEvents lists the types of event whose check and effect depend neither on the order of the typed
+// lines, such as that of the decisions, nor on when the meeting was rebuilt.
+const shortcutEvents = `
+	action-ticked address-marked adjourned agenda-left-open agenda-planned amended amendment-noted answer-given
+	attendance-counted award-motion-marked business-placed candidate-withdrew card-voted carried-revised
+	casting-vote-allowed casting-vote-given ceremony-prepared chair-passed chair-taken change-explained classified
+	cluster-heads-named confidentiality-set consensus-asked consent-planned created criteria-set decision-changed
+	decision-made decision-struck defaults-marked difference-settled directive-changed directive-done directive-given
+	directive-struck elections-postponed events-joined follow-ups-carried groups-set guest-added guest-changed
+	guest-moved guest-removed heads-announced holder-marked holding-given holding-withdrawn house-style-set
+	info-changed interest-declared interested-counted item-begun item-changed item-finished item-inserted item-moved
+	item-noted item-removed item-set-aside item-skipped letterhead-amended levels-decided lot-drawn majority-changed
+	majority-chosen member-unlisted membership-changed mentions-carried method-chosen minutes-signed minutes-style-set
+	motion-corrected motion-divided motion-ended motion-left motion-reworded motion-rule-set motion-submitted
+	movers-corrected next-date-set next-round-chosen nominated nominated-all nominations-closed nominations-reopened
+	nominee-changed nominee-position-set nominee-removed nominee-ruled nominee-seconder-set nominees-grouped
+	nominees-ordered officer-added officer-changed officer-moved officer-removed outline-set paper-handed paper-mended
+	paper-recounted paper-sealed papers-issued paragraphs-answered participation-set phrases-amended phrases-set
+	pledge-given pledge-signed pledge-struck pledge-witness-named poll-cards-updated poll-demanded poll-totalled
+	postponement-removed programme-set proposed-elections-removed quorum-basis-set quorum-total-set recount-begun
+	recount-ended redone registered registration-removed registration-ruled rest-calculated result-stated retimed
+	reversal-moved roster-taken round-declared round-opened round-settled round-voided scores-entered seat-declined
+	seats-changed seconding-noted signed-copy-kept signed-text-stored speech-added speech-begun speech-changed
+	speech-ended speech-moved speech-noted speech-paused speech-queued speech-withdrawn stay-corrected
+	substitute-named task-given time-given title-added title-changed title-removed totals-chosen totals-entered undone
+	unit-added unit-changed unit-removed units-marked unopposed-declared vacancy-noted verb-chosen vote-cast
+	votes-weighted winners-dropped written-up`
+
+func TestEndsShortcuts_DecidesEveryEvent(t *testing.T) {
+	decided := append(strings.Fields(shortcutEvents), "count-reopened", "minutes-edited", "revised")
+	for _, kind := range Kinds() {
+		if name, _, _ := strings.Cut(kind, "/"); !slices.Contains(decided, name) {
+			t.Errorf("add %q to shortcutEvents in record_shortcut_test.go. If it depends on the order of typed "+
+				"lines or decisions, give it a case in endsShortcuts instead, and add it to this test", name)
+		}
 	}
 }

@@ -1,7 +1,9 @@
 package tui
 
 import (
+	"reflect"
 	"runtime/debug"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -105,4 +107,24 @@ func (o *Options) reportPanic(crash *terminal.Crash) {
 	if o.OnPanic != nil {
 		o.OnPanic(crash, crash.Stack)
 	}
+}
+
+// reportUnhandled passes msg to [Options.OnUnhandled], if that is set.
+func (o *Options) reportUnhandled(msg tea.Msg) {
+	if o.OnUnhandled != nil {
+		o.OnUnhandled(msg)
+	}
+}
+
+// isBubbleTeaMessage reports whether msg is nil or one of Bubble Tea's own
+// messages. App ignores those that it has no use for, such as focus events.
+func isBubbleTeaMessage(msg tea.Msg) bool {
+	switch msg.(type) {
+	case nil:
+		return true
+	case tea.Cmd:
+		return false
+	}
+	path := reflect.TypeOf(msg).PkgPath()
+	return strings.HasPrefix(path, "charm.land/") || strings.HasPrefix(path, "github.com/charmbracelet/")
 }

@@ -13,7 +13,6 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/shell/retrace"
 	"thuky/tui/internal/shell/stored"
-	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -42,7 +41,7 @@ func (a *App) track(in retrace.Input, do func() tea.Cmd) tea.Cmd {
 	switch top := a.dialogs.Top(); {
 	case !a.path.IsAt(top):
 		return do()
-	case a.screens.IsEditingMinutes() && isTypedInput(in):
+	case a.screens.IsEditingMinutes() && in.IsTyping():
 		a.path.Lose()
 		return do()
 	case top == nil:
@@ -108,12 +107,6 @@ func unlessRetracing[R request.Request](path *pathState, start func(R) tea.Cmd) 
 		}
 		return start(r)
 	}
-}
-
-// isTypedInput reports whether in would change the text of an editor, or move within it.
-func isTypedInput(in retrace.Input) bool {
-	msgs := in.Messages()
-	return len(msgs) > 0 && dialog.IsTyping(msgs[0])
 }
 
 // pathStart returns the state for a path that begins now.
@@ -233,27 +226,9 @@ func (a *App) reopenDialogs() tea.Cmd {
 	}
 
 	if !isBack {
-		a.reportLostDialog(p)
+		a.handle(p.ReportLoss(a.consoleFrame(), a.line.Gathered()))
 	}
 	return cmd
-}
-
-// reportLostDialog says what has become of the text in the last dialog of p, unless the line has all of it.
-func (a *App) reportLostDialog(p *retrace.Path) {
-	switch line := a.line.Gathered(); {
-	case p.IsKept:
-		a.handle(ui.Warn{Text: a.t(text.DraftKept), PrivateText: a.t(text.DraftKeptIn, p.Title, p.Typed)})
-	case p.IsOnlyCopy && p.Typed == "":
-		a.handle(ui.Warn{Text: a.t(text.ListNotRestored)})
-	case p.IsOnlyCopy && (line == "" || isBesideOthers(line, p.Typed)):
-		a.handle(ui.Warn{Text: a.t(text.AnswerNotRestored), PrivateText: a.t(text.AnswerNotRestoredQuoting, p.Typed)})
-	}
-}
-
-// isBesideOthers reports whether typed, which describes the answers in a dialog, has more than line.
-func isBesideOthers(line, typed string) bool {
-	before, after, found := strings.Cut(typed, strings.TrimSpace(line))
-	return found && strings.TrimSpace(before+after) != ""
 }
 
 // goBackTo closes all dialogs, and returns to the state that drafts describe. It reports false if

@@ -113,7 +113,7 @@ func TestBoardMinutes_ShadeEachCarriedMotionApart(t *testing.T) {
 
 	wantDecisionBoxes(t, d, 6) // a debate parts one of the five carried motions from its result
 	for _, b := range d.Body {
-		text := layout.PlainText(layout.TextRunsOf(b))
+		text := layout.PlainText(document.RunsOf(b))
 		for words, want := range map[string]document.Role{
 			"van be sold": document.DecisionRole, "miss the van": document.NoRole, "boat be bought": document.NoRole,
 		} {

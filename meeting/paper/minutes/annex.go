@@ -82,7 +82,7 @@ func (w *writer) setAnnexes(d *document.Document, s Section, documentName string
 
 // saysWhereItBelongs reports whether annex starts with its own "(Kèm theo …)" line.
 func saysWhereItBelongs(annex document.Annex) bool {
-	return len(annex.Body) > 0 && strings.HasPrefix(document.RunsText(prose.RunsOfBlock(annex.Body[0])), "(Kèm theo")
+	return len(annex.Body) > 0 && strings.HasPrefix(document.RunsText(document.RunsOf(annex.Body[0])), "(Kèm theo")
 }
 
 // attachedToLine returns the Vietnamese line that gives the number, date and issuer of the

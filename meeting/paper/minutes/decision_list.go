@@ -90,7 +90,7 @@ func (w *writer) writeListedDecision(d *meeting.Decision) {
 func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.Decision) {
 	blocks := w.CaptureBlocks(func() { w.votes.WriteVote(r) })
 	if prose.StartsWithParagraph(blocks) {
-		first := &prose.RunsOfBlock(blocks[0])[0]
+		first := &document.RunsOf(blocks[0])[0]
 		first.Text = number + first.Text
 	}
 	w.WriteBlocks(blocks...)

@@ -74,7 +74,7 @@ type EntryState struct {
 //	Reports        meeting.Fact       // the action or decision that an edit should correct, if any
 //	States         meeting.DetailLine // what a typed line says about the meeting, if anything
 //	Fixture        Fixture
-//	IsResult       bool // it reports a vote or its motion; see also the method IsEditedResult
+//	IsResult       bool // it reports a vote or its motion
 //	InTitle        bool // printed in the document's heading, and not in its body
 //
 // Generated and GeneratedLines are nil for typed text other than an item's note,
@@ -300,9 +300,6 @@ func (e *Entry) generatedLines() []string {
 // isReworded reports whether the secretary has replaced the generated text of
 // the passage e with her own words.
 func (e *Entry) isReworded() bool { return e.Kind != TextEntry && len(e.Lines) > 0 }
-
-// IsEditedResult reports whether e reports a vote, and the secretary reworded it or left it out.
-func (e *Entry) IsEditedResult() bool { return e.IsResult && (e.Omit || e.isReworded()) }
 
 // isUneditedNote reports whether e is an agenda item's plain-text note that the
 // secretary has not edited in the minutes.

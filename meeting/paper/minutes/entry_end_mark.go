@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/entrykey"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/prose"
 )
 
@@ -39,7 +40,7 @@ func dropEndOfDocumentMarkIfNotLast(sections []Section) {
 // writeEndOfDocumentMark turns the last full stop of the body into "./.", which
 // ends a Vietnamese document.
 func (w *writer) writeEndOfDocumentMark() {
-	runs := prose.RunsOfBlock(w.Body[len(w.Body)-1])
+	runs := document.RunsOf(w.Body[len(w.Body)-1])
 	if n := len(runs); n > 0 && strings.HasSuffix(runs[n-1].Text, ".") {
 		runs[n-1].Text += "/."
 	}

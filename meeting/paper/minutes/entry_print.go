@@ -85,7 +85,7 @@ func (w *writer) rewordingInGeneratedLayout(e *Entry) []document.Block {
 	blocks := prose.BlocksFromParsedMarkup(reworded)
 	for i, b := range e.Generated {
 		if item, ok := b.(document.Item); ok {
-			item.Runs = prose.RunsOfBlock(blocks[i])
+			item.Runs = document.RunsOf(blocks[i])
 			blocks[i] = item
 		}
 	}

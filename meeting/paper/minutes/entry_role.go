@@ -145,7 +145,7 @@ func withBoldClosingLabel(runs []document.Run) []document.Run {
 }
 
 func endsWithColon(b document.Block) bool {
-	return strings.HasSuffix(document.RunsText(prose.RunsOfBlock(b)), ":")
+	return strings.HasSuffix(document.RunsText(document.RunsOf(b)), ":")
 }
 
 // isLabelOfList reports whether b is a line such as "Actions:", and next is a list item.

@@ -64,20 +64,8 @@ func EntriesWithWarnings(sections []Section) (warned []Entry) {
 // disagree with the meeting record. She is warned again if the facts behind the
 // passage change later.
 func KeepSecretaryWording(e Entry) meeting.MinutesEdited {
-	return newWordingEdit(e.Key,
-		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.linesBeforeRewording(), Confirmed: true})
-}
-
-// RestoreGeneratedWording returns an edit that undoes the secretary's rewording
-// of e, a passage of the minutes. Once the edit is recorded, the minutes show
-// the program's own text again. If the secretary added the whole passage, the
-// edit deletes the passage.
-func RestoreGeneratedWording(e Entry) meeting.MinutesEdited {
-	return newWordingEdit(e.Key, meeting.EntryWording{})
-}
-
-func newWordingEdit(key meeting.EntryKey, wording meeting.EntryWording) meeting.MinutesEdited {
-	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key, EntryWording: wording}}}
+	wording := meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.linesBeforeRewording(), Confirmed: true}
+	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: e.Key, EntryWording: wording}}}
 }
 
 // linesBeforeRewording returns the text of the passage e before the secretary

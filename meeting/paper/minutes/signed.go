@@ -6,7 +6,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper/document"
-	"thuky/meeting/paper/prose"
 )
 
 // This file finds the parts of signed documents that are still written afresh.
@@ -34,7 +33,7 @@ func CorrectionsAfter(m *meeting.Meeting, n int) (entries []Entry, followers []m
 // CutCertification splits the body of an extract into the copied text and its certification.
 func CutCertification(body []document.Block) (copied, certification []document.Block) {
 	for i, b := range slices.Backward(body) {
-		if document.RunsText(prose.RunsOfBlock(b)) == extractSeparator {
+		if document.RunsText(document.RunsOf(b)) == extractSeparator {
 			return body[:i], body[i:]
 		}
 	}

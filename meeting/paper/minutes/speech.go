@@ -94,7 +94,7 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	case s.Markup:
 		if prose.StartsWithParagraph(typed) {
 			write(w.ChooseByLanguage(lead+":", prose.AsSentence(lead)),
-				append([]document.Run{{Text: " "}}, prose.RunsOfBlock(typed[0])...)...)
+				append([]document.Run{{Text: " "}}, document.RunsOf(typed[0])...)...)
 			typed = typed[1:]
 		} else {
 			write(lead + ":")

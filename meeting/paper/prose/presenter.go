@@ -6,29 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
-	"thuky/meeting/markup"
 	"thuky/meeting/name"
 )
-
-// PresenterSentence returns the Vietnamese sentence that says who presented the
-// report or opening address of an agenda item, as a line of markup. It adds the honorific and the
-// offices to the typed name if the meeting knows that person.
-func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) string {
-	w, who := NewWriter(m), AsClause(name.Normalize(typedName))
-	if p, known := m.ExpectedPresenter(it); known && name.Equal(p.Name, who) {
-		who = w.withOfficeFromAgenda(p, it).String()
-	} else if p, known := m.FindParticipantByName(who); known {
-		who = w.withLeadershipPost(m.PersonAsNamedInDocuments(p)).String()
-	}
-	if it.Type == meeting.Opening { // its name says what the speaker does
-		return markup.Escape(UpperFirst(WithCommaAfterOffice(who)) + " " + LowerFirst(AsClause(it.Name)) + ".")
-	}
-	subject, found := strings.CutPrefix(LowerFirst(AsClause(it.Name)), meeting.PresentsVerb+" ")
-	if !found {
-		subject = "báo cáo"
-	}
-	return markup.Escape(UpperFirst(WithCommaAfterOffice(who)) + " " + meeting.PresentsVerb + " " + subject + ".")
-}
 
 // withLeadershipPost returns p with their leadership post appended to
 // their job title (p.Office). A leadership post is that of head or deputy head

@@ -107,7 +107,7 @@ func (w *BlockWriter) WriteMarkup(openingWords, text string) {
 	openingWords = w.NormaliseProse(openingWords)
 	if openingWords != "" && StartsWithParagraph(blocks) {
 		blocks[0] = document.Paragraph{
-			Runs: slices.Insert(RunsOfBlock(blocks[0]), 0, document.Run{Text: openingWords + " "}),
+			Runs: slices.Insert(document.RunsOf(blocks[0]), 0, document.Run{Text: openingWords + " "}),
 		}
 	} else {
 		w.WriteParagraph(openingWords)
@@ -165,18 +165,6 @@ func StartsWithParagraph(blocks []document.Block) bool {
 	}
 	p, ok := blocks[0].(document.Paragraph)
 	return ok && !p.Quote
-}
-
-// RunsOfBlock returns the pieces of styled text in a paragraph or list item,
-// and nil for other blocks.
-func RunsOfBlock(b document.Block) []document.Run {
-	switch b := b.(type) {
-	case document.Paragraph:
-		return b.Runs
-	case document.Item:
-		return b.Runs
-	}
-	return nil
 }
 
 // WriteTypedText writes text that the secretary typed, such as a decision or

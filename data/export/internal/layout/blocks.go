@@ -20,18 +20,6 @@ func AllBlocks(d paper.Document) []document.Block {
 	return blocks
 }
 
-// TextRunsOf returns the pieces of formatted text (runs) in a paragraph or a list
-// item, and nil for any other block.
-func TextRunsOf(b document.Block) []document.Run {
-	switch b := b.(type) {
-	case document.Paragraph:
-		return b.Runs
-	case document.Item:
-		return b.Runs
-	}
-	return nil
-}
-
 // HeadingLevel returns the level of h, from 1 to document.MaxHeadingLevel.
 func HeadingLevel(h document.Heading) int { return min(max(h.Level, 1), document.MaxHeadingLevel) }
 

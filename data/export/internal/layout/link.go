@@ -58,7 +58,7 @@ func needsEscape(b byte, before, after string) bool {
 func DocumentLinks(d paper.Document) (links []string) {
 	seen := map[string]bool{"": true}
 	for _, b := range AllBlocks(d) {
-		for _, r := range TextRunsOf(b) {
+		for _, r := range document.RunsOf(b) {
 			if link := SafeLinkURL(r); !seen[link] {
 				seen[link], links = true, append(links, link)
 			}

@@ -82,7 +82,7 @@ func (h *Meeting) checkConciseMinutes() {
 			h.T.Errorf("the concise minutes have an empty column in %v", t)
 		}
 		for _, flaw := range []string{"%!", "{", ": .", ": ;", "()", " ,", " ."} {
-			if text := document.RunsText(prose.RunsOfBlock(b)); strings.Contains(text, flaw) {
+			if text := document.RunsText(document.RunsOf(b)); strings.Contains(text, flaw) {
 				h.T.Errorf("the concise minutes have %q in %q", flaw, text)
 			}
 		}

@@ -11,7 +11,6 @@ import (
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/minutes"
-	"thuky/meeting/paper/prose"
 	"thuky/meeting/phrase"
 )
 
@@ -222,7 +221,7 @@ func TestMinutes_OneLineMotionHasBoldAndItalics(t *testing.T) {
 		conciseConference(t), conciseConference(t).UseStyle(meeting.FullRecord), clubAtAccounts(t),
 	} {
 		h.Vote("r1", "Mua **hai** máy *mới*", h.M.Present(), 0).WantMinutes("Mua hai máy mới").WantNotInMinutes("*")
-		runs := prose.RunsOfBlock(h.Entry(meeting.VoteKey("r1")).Printed[0])
+		runs := document.RunsOf(h.Entry(meeting.VoteKey("r1")).Printed[0])
 		if !slices.Contains(runs, document.Run{Text: "hai", Bold: true}) {
 			t.Errorf("got %v", runs)
 		}

@@ -76,7 +76,7 @@ func TestEntries_NotePrintsAsBeforeUntilEdited(t *testing.T) {
 	h.Reword(note, append(h.Entry(note).Lines, "and *more*")...).
 		WantMinutes("\n# 3 is *red*.\n1. read out.\n- noted.\nand more\n").WantWarning(note, minutes.NoWarning)
 	h.Now(meeting.ItemNoted{Item: "accounts", Note: "From the library"}).WantWarning(note, minutes.RecordChanged).
-		WantMinutes("and more").Now(minutes.RestoreGeneratedWording(h.Entry(note))).
+		WantMinutes("and more").Now(withoutRewording(note)).
 		WantMinutes("Accounts\nFrom the library.\n")
 	h.Reword(note).WantNotInMinutes("library")
 }
@@ -219,7 +219,7 @@ func TestWarnings_FiguresAndChanges(t *testing.T) {
 	h.Now(minutes.KeepSecretaryWording(h.Entry(vote))).WantWarning(vote, minutes.NoWarning).
 		Now(meeting.RoundVoided{Round: "spend", Reason: "Miscounted"}).WantWarning(vote, minutes.RecordChanged).
 		Reword(vote, "Agreed.").WantWarning(vote, minutes.RecordChanged).WantMinutes("\nAgreed.\n")
-	h.Now(minutes.RestoreGeneratedWording(h.Entry(vote))).WantMinutes("Miscounted").Omit(vote).WantNotInMinutes("spent")
+	h.Now(withoutRewording(vote)).WantMinutes("Miscounted").Omit(vote).WantNotInMinutes("spent")
 	if got := minutes.EntriesWithWarnings(paper.MinutesSections(h.M)); len(got) != 1 ||
 		got[0].Warning != minutes.VoteOmitted {
 		t.Errorf("the warnings are %v", got)
@@ -350,4 +350,9 @@ func TestProgramme_ShowsOutline(t *testing.T) {
 	unnumbered.Unnumbered = true
 	papertest.WantInOrder(t, paper.KindNamed("programme").Build(h.Now(unnumbered).M)[0], "| - Matters arising |",
 		"| Accounts |")
+}
+
+// withoutRewording returns the edit that restores the generated words of a passage.
+func withoutRewording(key meeting.EntryKey) meeting.MinutesEdited {
+	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key}}}
 }

@@ -11,7 +11,6 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/minutes"
-	"thuky/meeting/paper/prose"
 )
 
 func dumpAll(documents []paper.Document) (text string) {
@@ -130,10 +129,6 @@ func TestPresenter_HasOnlyPostOfProgramme(t *testing.T) {
 		"Đ/c Vũ Thị Dung":                 "Vụ trưởng Sở B, Phó Trưởng Cụm",
 	} {
 		h := openCluster(t, who, "Việc khác").Now(meeting.ItemFinished{Item: "talk"})
-		got := prose.PresenterSentence(h.M, h.M.Item("talk"), "Vũ Thị Dung")
-		if !strings.Contains(got, "Dung, "+want+", tr") {
-			t.Errorf("%q gives %q", who, got)
-		}
 		h.WantMinutes("Vũ Thị Dung, " + want + ".")
 	}
 }

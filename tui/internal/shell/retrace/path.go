@@ -11,7 +11,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // DraftKey is the key of the draft that holds the [Path] to the open dialog.
@@ -141,4 +145,26 @@ func (p *Path) clone() Path {
 		c.Legs[i].Inputs = slices.Clone(c.Legs[i].Inputs)
 	}
 	return c
+}
+
+// IsTyping reports whether in would change the text of an editor, or move within it.
+func (in Input) IsTyping() bool {
+	msgs := in.Messages()
+	return len(msgs) > 0 && dialog.IsTyping(msgs[0])
+}
+
+// ReportLoss returns the request that says what has become of the text in the last dialog of p, which could
+// not be opened again. It returns nil if line, the secretary's restored line, has all of that text.
+func (p *Path) ReportLoss(f widget.Frame, line string) request.Request {
+	before, after, hasLine := strings.Cut(p.Typed, strings.TrimSpace(line))
+	hasMore := line == "" || (hasLine && strings.TrimSpace(before+after) != "")
+	switch {
+	case p.IsKept:
+		return ui.Warn{Text: f.T(text.DraftKept), PrivateText: f.T(text.DraftKeptIn, p.Title, p.Typed)}
+	case p.IsOnlyCopy && p.Typed == "":
+		return ui.Warn{Text: f.T(text.ListNotRestored)}
+	case p.IsOnlyCopy && hasMore:
+		return ui.Warn{Text: f.T(text.AnswerNotRestored), PrivateText: f.T(text.AnswerNotRestoredQuoting, p.Typed)}
+	}
+	return nil
 }

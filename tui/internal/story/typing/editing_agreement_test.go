@@ -46,7 +46,7 @@ func TestEditedMotion_KeepsOtherChangesAsRewording(t *testing.T) {
 	c.edit("500").Press("backspace", "5", "home", "right", "x", "esc")
 
 	e := entryOf(c.M(), "vote/m")
-	c.Assert(strings.Contains(c.M().Round("m").Subject, "505") && e.IsEditedResult(), "the passage is %q", e.Lines)
+	c.Assert(strings.Contains(c.M().Round("m").Subject, "505") && isEditedResult(e), "the passage is %q", e.Lines)
 	c.Assert(e.Warning == minutes.NoWarning, "the passage has the warning %d", e.Warning)
 	wantPrinted(t, c.Story, 1, "505 pounds")
 	storytest.WantDocument(t, paper.KindNamed("full-record").Build(c.M()), "corrected after the vote")

@@ -88,7 +88,7 @@ func TestCut_MovesVoteWithItsText(t *testing.T) {
 		m := storytest.LastMeeting(s)
 		section, vote := minutes.FindEntry(paper.MinutesSections(m), meeting.VoteKey(m.Rounds[0].ID))
 		s.Assert(section.Item.Name == "Lawn" && !vote.Omit, "the vote is under %q", section.Item.Name)
-		s.Assert(vote.IsEditedResult() == (reword != nil), "the vote has the words %q", vote.Lines)
+		s.Assert(isEditedResult(*vote) == (reword != nil), "the vote has the words %q", vote.Lines)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/minutes"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
@@ -24,7 +25,7 @@ func TestReplaceAll_NeverMakesTermOfOutcome(t *testing.T) {
 		k.s.Assert(k.s.M().HouseStyle.Terms == nil, "%q became a term", pair[0])
 		for _, section := range paper.MinutesSections(k.s.M()) {
 			for _, e := range section.Entries {
-				k.s.Assert(!e.IsEditedResult(), "%s has %q", e.Key, e.Lines)
+				k.s.Assert(!isEditedResult(e), "%s has %q", e.Key, e.Lines)
 			}
 		}
 	}
@@ -169,3 +170,6 @@ func TestReplaceAll_UndoesAndRedoesHeadingsAndDetails(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("ctrl+z") })
 	s.WantMessage(text.UndoTextChanged[lang.English])
 }
+
+// isEditedResult reports whether e reports a vote, and the secretary has reworded it or left it out.
+func isEditedResult(e minutes.Entry) bool { return e.IsResult && (e.Omit || len(e.Lines) > 0) }

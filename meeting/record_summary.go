@@ -35,23 +35,6 @@ func Summarize(id string, m *Meeting) Summary {
 // Opening the meeting reports the cause.
 const Unreadable Phase = "unreadable"
 
-// Summaries returns a Summary of each meeting with one of the given IDs. It
-// calls the given function to load each meeting's events. A meeting whose
-// events cannot be loaded or applied gets the state Unreadable.
-func Summaries(ids []string, events func(id string) ([]Event, error)) []Summary {
-	summaries := make([]Summary, len(ids))
-	for i, id := range ids {
-		record, err := events(id)
-		m, foldErr := Fold(record)
-		if err != nil || foldErr != nil {
-			summaries[i] = Summary{ID: id, Title: id, State: Unreadable}
-			continue
-		}
-		summaries[i] = Summarize(id, m)
-	}
-	return summaries
-}
-
 // SameYear returns the first listed meeting that a new meeting with the given
 // details might duplicate, or nil if there is none. The organisation, frequency
 // and year must be the same. If meetings are more frequent than yearly, the

@@ -51,20 +51,23 @@ func checkOverviews(t *testing.T, s *Store) []Overview {
 	must(t, err)
 	ids, err := s.IDs()
 	must(t, err)
-	var want []Overview
-	for _, summary := range meeting.Summaries(ids, s.Events) {
-		o := Overview{Summary: summary}
-		if summary.State != meeting.Unreadable {
-			events, _ := s.Events(summary.ID)
-			m, _ := meeting.Fold(events)
-			o = NewOverview(summary.ID, m)
-		}
-		want = append(want, o)
-	}
-	if !reflect.DeepEqual(got, want) {
+	if want := replayedOverviews(s, ids); !reflect.DeepEqual(got, want) {
 		t.Fatalf("got\n%+v\nwant\n%+v", got, want)
 	}
 	return got
+}
+
+// replayedOverviews returns the overviews of the meetings with the given IDs, without using the cache.
+func replayedOverviews(s *Store, ids []string) (overviews []Overview) {
+	for _, id := range ids {
+		o := Overview{Summary: meeting.Summary{ID: id, Title: id, State: meeting.Unreadable}}
+		events, err := s.Events(id)
+		if m, foldErr := meeting.Fold(events); err == nil && foldErr == nil {
+			o = NewOverview(id, m)
+		}
+		overviews = append(overviews, o)
+	}
+	return overviews
 }
 
 // checkCacheUsed checks that Overviews costs a fraction of a replay.
@@ -72,7 +75,7 @@ func checkCacheUsed(t *testing.T, s *Store) {
 	t.Helper()
 	ids, err := s.IDs()
 	must(t, err)
-	replayed := testing.AllocsPerRun(1, func() { meeting.Summaries(ids, s.Events) })
+	replayed := testing.AllocsPerRun(1, func() { replayedOverviews(s, ids) })
 	cached := testing.AllocsPerRun(1, func() { _, _ = s.Overviews() })
 	if cached > replayed/20 {
 		t.Errorf("Overviews made %v allocations, and a replay %v", cached, replayed)

@@ -287,7 +287,7 @@ func TestCheck_EveryKindInEveryState(t *testing.T) {
 	}
 	for _, kind := range Kinds() {
 		if !tried[kind] || want[kind] == nil {
-			t.Errorf("%s has no row in the table, or no attempt", kind)
+			t.Errorf("%s needs a row in outcomeTable, and a payload in sampleBodies", kind)
 		}
 	}
 }

@@ -507,7 +507,7 @@ func TestFold_ReplaysGoldenRecords(t *testing.T) {
 	}
 	for _, kind := range Kinds() {
 		if !seen[kind] {
-			t.Errorf("no record holds %s", kind)
+			t.Errorf("no record holds %s: add one to goldenRecords, and run go test ./meeting -update", kind)
 		}
 	}
 }

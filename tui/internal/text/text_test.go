@@ -113,7 +113,7 @@ func TestEventGroups_NameEveryEventType(t *testing.T) {
 	for _, kind := range meeting.Kinds() {
 		kinds[text.WithoutVersion(kind)] = true
 		if text.EventGroupIndex(kind) < 0 {
-			t.Errorf("%s has no name", kind)
+			t.Errorf("%s has no name: add it to EventGroups", kind)
 		}
 	}
 	for _, g := range text.EventTopics {

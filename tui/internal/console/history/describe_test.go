@@ -70,7 +70,7 @@ func TestDescribeAllEvents_EveryEventType(t *testing.T) {
 	}
 	for _, kind := range meeting.Kinds() {
 		if !seen[kind] {
-			t.Errorf("no test record has an event of type %s", kind)
+			t.Errorf("no test record has an event of type %s: add one to goldenRecords in package meeting", kind)
 		}
 	}
 	golden.RequireEqual(t, out.String())

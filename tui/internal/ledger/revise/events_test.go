@@ -45,7 +45,7 @@ func TestRouteOf_HasRowForEveryEvent(t *testing.T) {
 	for _, kind := range meeting.Kinds() {
 		switch b := payloads[kind]; {
 		case b == nil:
-			t.Errorf("no stored record has the event %s", kind)
+			t.Errorf("no stored record has the event %s: add one to goldenRecords in package meeting", kind)
 		case !token.IsExported(reflect.TypeOf(b).Name()): // no other package can name it
 		case revise.RouteOf(b) == revise.Unlisted:
 			t.Errorf("%T has no row in events.go", b)

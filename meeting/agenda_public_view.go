@@ -203,8 +203,8 @@ func (s Secrets) isPublicEvent(step Step) bool {
 		return true
 	case SignedTextStored:
 		return !b.Confidential
-	case Revised, ChangeExplained, BusinessPlaced, ProgrammeSet, ParagraphsAnswered: // they may concern anything
-		return false
+	case Revised, ChangeExplained, BusinessPlaced, ProgrammeSet, ParagraphsAnswered, NameLineAnswered:
+		return false // they may concern anything
 	}
 	for _, field := range idFields(step.Body) {
 		if s.ids[FieldID(step.Body, field)] {

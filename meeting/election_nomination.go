@@ -169,7 +169,8 @@ func (b Nominated) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	return firstError(m.checkNominee(b.NewNominee, m.nomineeNameSet(e)), m.checkNominationsOpen(e), m.checkNewID(b.ID))
+	return firstError(m.checkNominee(b.NewNominee, m.nomineeNameSet(e)), m.checkTakesNominee(e, b.ID),
+		m.checkNewID(b.ID))
 }
 
 // checkNominee returns an error if the nominee is blank, is an unknown or
@@ -455,7 +456,7 @@ func (b NominatedAll) check(m *Meeting, _ time.Time) error {
 		}
 		added = append(added, n.ID)
 	}
-	return firstError(m.checkNominationsOpen(e), m.checkNewIDs(added))
+	return firstError(m.checkTakesNominee(e, added[0]), m.checkNewIDs(added))
 }
 
 func (b NominatedAll) apply(m *Meeting, e Event) {

@@ -109,6 +109,7 @@ type Meeting struct {
 	deleted       deletedFacts
 	quorumTotal   QuorumTotal
 	answered      []ParagraphsAnswered // see Answers
+	nameAnswers   []NameLineAnswered
 
 	// The next meeting.
 	NextDate NextDate // zero if not set

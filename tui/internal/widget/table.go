@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"thuky/meeting/slice"
 )
 
 // A Table is a scrolling list of rows in columns, with a cursor. Only the
@@ -14,6 +16,8 @@ type Table struct {
 	Row             func(int) Row // builds the row with the given index
 	ExpandCursorRow bool          // show the cursor row's second line even if the others have no space
 	Cursor          int           // index of the cursor row; out of range for no cursor
+
+	asides []int // the indexes of the rows that the cursor passes over
 }
 
 // A Column describes one column of a Table. A column with neither Width nor
@@ -46,6 +50,38 @@ type Row struct {
 // index cursor.
 func NewTable(columns []Column, rows []Row, cursor int) Table {
 	return Table{Columns: columns, Len: len(rows), Row: func(i int) Row { return rows[i] }, Cursor: cursor}
+}
+
+// WithAside returns t with a further row, which the cursor passes over. It precedes the row that has the index
+// at without any such rows, and those that were added there earlier.
+func (t Table) WithAside(at int, row Row) Table {
+	for _, aside := range t.asides {
+		if aside < at {
+			at++
+		}
+	}
+
+	rowOf, split := t.Row, countBelow(t.asides, at)
+	t.asides = slices.Concat(t.asides[:split], []int{at}, slice.Map(t.asides[split:], func(i int) int { return i + 1 }))
+	t.Len, t.Row = t.Len+1, func(i int) Row {
+		switch {
+		case i < at:
+			return rowOf(i)
+		case i > at:
+			return rowOf(i - 1)
+		}
+		return row
+	}
+	if t.Cursor >= at {
+		t.Cursor++
+	}
+	return t
+}
+
+// countBelow returns how many of the sorted numbers are less than n.
+func countBelow(sorted []int, n int) int {
+	count, _ := slices.BinarySearch(sorted, n)
+	return count
 }
 
 // RowTarget is the prefix that identifies a table row as the target of a mouse
@@ -87,7 +123,8 @@ func (t Table) draw(f Frame, l tableLayout) (lines []string) {
 		if l.spaced && i > 0 {
 			lines = append(lines, "")
 		}
-		target := RowTarget + " " + strconv.Itoa(l.from+i-t.Cursor)
+		passed := countBelow(t.asides, l.from+i) - countBelow(t.asides, t.Cursor)
+		target := RowTarget + " " + strconv.Itoa(l.from+i-t.Cursor-passed)
 		for _, line := range t.drawRow(f, l, i) {
 			lines = append(lines, f.Clickable(target, line))
 		}

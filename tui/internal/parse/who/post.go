@@ -39,6 +39,25 @@ func CutPost(text string) (called, post string) {
 	return called, post
 }
 
+// IsOnlyNames reports whether line has the shape of names, listed or not, with any titles or a post. "ông Tám"
+// and "Mrs Quill, Head Teacher" do, but "Gus declined" and "Teller: Zed" do not.
+func (d *Directory) IsOnlyNames(line string) bool {
+	called, post := CutPost(line)
+	isOffice := post != "" && (roster.IsOffice(post) || roster.NamesParty(name.Capitalise(post)))
+	switch {
+	case post != "" && d.Find(called).Fit >= Likely:
+		// A listed person needs no introduction, so "Ông Bo, Chủ tịch điều hành bầu cử" is a remark about him.
+		const longestPost = 4 // words
+		return isOffice && name.IsCapitalised(post) && len(strings.Fields(post)) <= longestPost
+	case post != "":
+		return isOffice || name.IsCapitalised(post)
+	}
+
+	return !strings.Contains(line, ":") && !slices.ContainsFunc(d.Split(line), func(m Match) bool {
+		return (m.Fit == None || m.hasAside) && !isNameWithAnyTitle(line[m.Start:m.End])
+	})
+}
+
 // mayBePost reports whether the text after a name is neither another name nor the rest of that one.
 func mayBePost(text string) bool {
 	if slices.Contains([]string{"", "jr", "sr", "ii", "iii", "ltd", "inc"}, name.Search(text)) {

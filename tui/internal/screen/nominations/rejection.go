@@ -37,7 +37,7 @@ func ballotLineRows(c *ui.Context, e *meeting.Election, list reading) (rows []di
 // ballotLineRow returns the row that adds the line nobody to the ballot paper of e, and nominates list.
 func ballotLineRow(c *ui.Context, e *meeting.Election, nobody meeting.Nobody, list reading) dialog.Option {
 	label := c.T(text.BallotLineAdd, nobody.Name())
-	row := dialog.Option{Label: label, Effect: label + ".", Result: resumeNominating(e.ID)}
+	row := dialog.Option{Label: label, PublicLabel: label, Result: resumeNominating(e.ID)}
 
 	var bodies []meeting.Body
 	if len(list) > 0 {

@@ -107,7 +107,7 @@ var textFields = []fieldGroup{
 	{
 		"", "It is a date, a number or a code, and not words.",
 		`EventTimeEntered.Time Fact.Due MembershipChanged.Phone MotionLeft.Until NewAction.Due RosterUnit.Phone
-		ParagraphsAnswered.No ParagraphsAnswered.Yes
+		NameLineAnswered.Names ParagraphsAnswered.No ParagraphsAnswered.Yes
 		SignedCopyKept.File SignedCopyKept.Sum SplicedEvent.Kind SplicedEvent.Seat TaskGiven.Due`,
 	},
 	{

@@ -3,6 +3,8 @@ package dialog
 import (
 	"slices"
 
+	"thuky/meeting"
+
 	tea "charm.land/bubbletea/v2"
 )
 
@@ -19,6 +21,9 @@ type Traits struct {
 	ForwardsKeys bool
 	// StopsTyping is true for a question during which nothing can be written in the minutes.
 	StopsTyping bool
+
+	// NameBox is set if a doubtful line becomes a [meeting.NameLine].
+	NameBox meeting.NameBox
 
 	TakesRows     bool // a paste may be the rows of a spreadsheet
 	TakesNames    bool // the focus is on one line for a name, or for several

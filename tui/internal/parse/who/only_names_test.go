@@ -7,7 +7,7 @@ import (
 	"thuky/tui/internal/parse/who"
 )
 
-func TestHasNoRemark(t *testing.T) {
+func TestIsOnlyNames(t *testing.T) {
 	d := who.New(who.List{Expected: []string{"Gus Pike", "Ada Reed", "Lê Văn Dũng", "Phạm Thu Hà", "Huỳnh Văn Tám"}})
 	const names = "ông Tám|bà Sương|anh Đức|chị Lý Thị Sen|ông Tám, bà Hà|Mrs Quill|Gus and Mrs Quill|Guss Pike|" +
 		"Mrs Quill, Head Teacher|Đinh Thị Mến - Giáo viên|Bà Lê Thị Na, cán bộ nông nghiệp|" +
@@ -36,8 +36,8 @@ func TestHasNoRemark(t *testing.T) {
 
 	for lines, want := range map[string]bool{names: true, remarks: false} {
 		for line := range strings.SplitSeq(lines, "|") {
-			if d.HasNoRemark(line) != want {
-				t.Errorf("HasNoRemark(%q) = %t", line, !want)
+			if d.IsOnlyNames(line) != want {
+				t.Errorf("IsOnlyNames(%q) = %t", line, !want)
 			}
 		}
 	}

@@ -1,0 +1,262 @@
+package names
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/slice"
+	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// A round is a series of questions, in which each answer leads to the next line.
+type round struct {
+	isAtStep bool             // F4 began it, so the lines that stop F4 come first
+	list     meeting.NameList // of the last answer; F4 asks about the other lines of no further list
+}
+
+// AskBeforeGoingOn returns the request that asks about the oldest line that is nothing but names.
+func (a *Asker) AskBeforeGoingOn() WithContext {
+	return func(c *Context) request.Request { return a.askNext(c, round{isAtStep: true}) }
+}
+
+// askNext returns the request that opens the next question of r, or nil if there is none.
+func (a *Asker) askNext(c *Context, r round) request.Request {
+	lines := c.NameLines()
+	at := slices.IndexFunc(lines, func(l meeting.NameLine) bool { return l.IsOnlyNames || !r.isAtStep })
+	a.isStraying = r.isAtStep && at >= 0
+	if at < 0 {
+		at = slices.IndexFunc(lines, func(l meeting.NameLine) bool { return l.List == r.list })
+	}
+	if at < 0 {
+		return nil
+	}
+
+	r.list = lines[at].List
+	return a.ask(c, lines, at, WithContext(func(c *Context) request.Request { return a.askNext(c, r) }))
+}
+
+// askAboutNew returns the request that follows the writing of the line with the given key.
+func (a *Asker) askAboutNew(c *Context, key meeting.EntryKey, wantsDetails bool) request.Request {
+	lines := c.NameLines()
+	at := slices.IndexFunc(lines, func(l meeting.NameLine) bool { return l.Key == key })
+	if at < 0 || a.isStraying {
+		return a.AskBeforeGoingOn()
+	}
+
+	open := a.ask(c, lines, at, nil)
+	a.wantsDetails = wantsDetails
+	return open
+}
+
+// ask returns the request that opens the question about lines[at]. next follows its answer. It is nil if the
+// secretary has just typed the line.
+func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.Request) request.Request {
+	l, section := lines[at], c.Meeting.SectionOf(lines[at].Key)
+	r := read(c.Context, l)
+	q := &dialog.NameQuestion{
+		Title: c.T(titleFor(l)), Position: widget.FormatPosition(at, len(lines)), Words: l.Text,
+		Place: placeOf(c.Context, l), Remark: a.answer(l, false, nil, next), Delete: a.answer(l, true, nil, next),
+		IsJustTyped: next == nil, MustAnswer: a.isStraying,
+		IsOnlyName: l.IsOnlyNames && !strings.ContainsAny(l.Text, ",:(–-"),
+		Exposure:   func() dialog.Exposure { return c.Exposure(section) },
+	}
+	if l.IsStray {
+		q.Note = c.T(text.NameIsStray)
+	}
+
+	for _, o := range r.Rows {
+		// Later, the secretary may answer without looking, and a remark must not reach the ballot paper.
+		isGuess := o.Label == r.Guess && !l.IsStray && (q.IsJustTyped || l.IsOnlyNames)
+		if later, ok := o.Result.(ui.WithContext); ok && !o.Chosen {
+			o.Result = later(c.Context)
+		}
+
+		_, isRecord := o.Result.(ui.Record)
+		switch {
+		case o.Chosen:
+			o.Label, o.PublicLabel, o.Result = c.T(text.NameIsListed, cmp.Or(o.PublicLabel, o.Label)), "", q.Delete
+		case o.DisabledReason != "" || !isRecord:
+			continue
+		default:
+			o.Result = a.answer(l, true, o.Result, next)
+		}
+		q.Names = append(q.Names, o)
+		if isGuess {
+			q.Guess = o.Label
+		}
+	}
+
+	a.question, a.asked, a.wantsDetails = q, l, false
+	return ui.OpenDialog{Dialog: q}
+}
+
+// read returns the names that l may be.
+func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
+	var picker *dialog.Pick
+	c, e := withListOpen(c, l.List)
+	switch {
+	case e != nil:
+		picker = nominations.NomineePickerAfter(c.About(e), e, nomineesBefore(c, l))
+	case l.List == meeting.TellerList:
+		picker = attendance.TellerPicker(c, isHead(l), l.Text)
+	case l.List == meeting.GuestList:
+		picker = attendance.GuestPicker(c, slice.Map(c.Meeting.Guests, func(g meeting.Guest) dialog.Option {
+			return dialog.Option{Label: g.Person.String(), Chosen: true}
+		}))
+	case l.Leads && c.Meeting.RunningItem() != nil:
+		picker = speakers.AddressPicker(c, c.Meeting.RunningItem())
+	default:
+		picker = speakers.Picker(c)
+	}
+	return picker.ReadNames(c.Frame, l.Text)
+}
+
+// withListOpen returns c as it would be if list, which may have been closed, were open. It also returns the
+// election of list, or nil if it has none.
+func withListOpen(c *ui.Context, list meeting.NameList) (*ui.Context, *meeting.Election) {
+	e := c.Meeting.Election(meeting.ID(list))
+	if e == nil || !e.Closed {
+		return c, e
+	}
+	reopened, err := c.Preview(meeting.NominationsReopened{Election: e.ID})
+	if err != nil {
+		return c, e
+	}
+	open := *c
+	open.Meeting = reopened
+	return &open, reopened.Election(e.ID)
+}
+
+// nomineesBefore returns how many nominees precede l, because a proposer belongs to the last of them. It
+// returns 0 if a name line lies between, whose proposer that may be.
+func nomineesBefore(c *ui.Context, l meeting.NameLine) int {
+	for _, other := range c.NameLines() {
+		if other.Key == l.Key {
+			break
+		}
+		if other.List == l.List && other.At == l.At {
+			return 0
+		}
+	}
+	return l.At
+}
+
+// isHead reports whether l was typed for the head teller, and no earlier line has taken that role.
+func isHead(l meeting.NameLine) bool { return l.List == meeting.TellerList && l.Leads && l.At == 0 }
+
+func titleFor(l meeting.NameLine) lang.Text {
+	if isHead(l) {
+		return text.NameAskHead
+	}
+	return cmp.Or(map[meeting.NameList]lang.Text{
+		meeting.TellerList: text.NameAskTeller, meeting.SpeakerList: text.NameAskSpeaker,
+		meeting.GuestList: text.NameAskGuest,
+	}[l.List], text.NameAskNominee)
+}
+
+// placeOf says which recorded name precedes l.
+func placeOf(c *ui.Context, l meeting.NameLine) string {
+	switch m := c.Meeting; {
+	case l.At == 0:
+		return c.T(text.NameTypedFirst)
+	case l.List == meeting.TellerList:
+		return c.T(text.NameTypedAfter, m.With(meeting.HeadTeller, meeting.Teller)[l.At-1].Person.Name)
+	case l.List == meeting.SpeakerList:
+		return c.T(text.NameTypedAfter, m.Speeches[l.At-1].Speaker)
+	case l.List == meeting.GuestList:
+		return c.T(text.NameTypedAfter, m.Guests[l.At-1].Person.Name)
+	default:
+		return c.T(text.NameTypedAfter, m.NomineeName(m.Election(meeting.ID(l.List)).Nominees[l.At-1]))
+	}
+}
+
+// answer returns the request that records the answer about l as one action, and then handles next. If isTaken is
+// true, the paragraph leaves the minutes. names, which may be nil, is the [ui.Record] of the entries in its place.
+func (a *Asker) answer(l meeting.NameLine, isTaken bool, names, next request.Request) WithContext {
+	return func(c *Context) request.Request {
+		r, _ := names.(ui.Record)
+		added := addedBy(r.Bodies)
+		answered := meeting.NameLineAnswered{Line: l.Key, IsTaken: isTaken}
+		for _, id := range added {
+			answered.Names = append(answered.Names, string(id))
+		}
+
+		isJoint := func(b meeting.Body) bool { return b == meeting.Body(meeting.EventsJoined{}) }
+		bodies := append([]meeting.Body{answered}, slices.DeleteFunc(slices.Clone(r.Bodies), isJoint)...)
+		if move := moveIntoPlace(c.Meeting, l, added); move != nil {
+			if _, err := c.Preview(append(slices.Clip(bodies), move)...); err == nil { // a speech may have been made
+				bodies = append(bodies, move)
+			}
+		}
+
+		a.isStraying = false
+		closeQuestion(c, a.question)
+		return ui.RecordOf(meeting.AsOneAction(bodies...)...).AndThen(a.returnToBox(l, r, next))
+	}
+}
+
+// addedBy returns the IDs of the entries that bodies add to a list of names.
+func addedBy(bodies []meeting.Body) (ids []meeting.ID) {
+	for _, b := range bodies {
+		switch b := b.(type) {
+		case meeting.Nominated, meeting.OfficerAdded, meeting.SpeechQueued, meeting.GuestAdded:
+			ids = append(ids, meeting.FieldID(b, meeting.IDField))
+		case meeting.NominatedAll:
+			ids = append(ids, slice.Map(b.Nominees, func(n meeting.NewNominee) meeting.ID { return n.ID })...)
+		}
+	}
+	return ids
+}
+
+// moveIntoPlace returns the payload that moves added, the new entries for l, to the place of l in its list. It
+// returns nil if they belong at the end.
+func moveIntoPlace(m *meeting.Meeting, l meeting.NameLine, added []meeting.ID) meeting.Body {
+	entries := m.NamesIn(l.List)
+	switch {
+	case len(added) == 0 || l.At >= len(entries):
+		return nil
+	case l.List == meeting.TellerList:
+		return meeting.OfficerMoved{Officer: added[0], Before: entries[l.At]}
+	case l.List == meeting.SpeakerList:
+		return meeting.SpeechMoved{Speech: added[0], Before: entries[l.At]}
+	case l.List == meeting.GuestList:
+		return meeting.GuestMoved{Guest: added[0], Before: entries[l.At]}
+	}
+	return meeting.NomineesOrdered{Election: meeting.ID(l.List), Nominees: slices.Insert(entries, l.At, added...)}
+}
+
+// returnToBox returns the request that brings any open box up to date, once names have been recorded for l.
+// It then handles next.
+func (a *Asker) returnToBox(l meeting.NameLine, names ui.Record, next request.Request) WithContext {
+	return func(c *Context) request.Request {
+		top := c.Dialogs.Top()
+		switch {
+		case names.Bodies == nil || c.Dialogs.Traits().NameBox.List != l.List:
+			return next
+		case l.List == meeting.TellerList:
+			if len(c.Meeting.With(meeting.HeadTeller)) > 0 {
+				dialog.FormIn(top).ProposeOption(text.Role, slices.Index(c.Meeting.Roles(), meeting.Teller))
+			}
+			return next
+		}
+
+		c.Dialogs.Close(top)
+		if a.wantsDetails && names.Then != nil {
+			next = typing.Retype{Input: []tea.Msg{dialog.Key{Name: "tab"}.Press()}}
+		}
+		return request.Batch{names.Then, next}
+	}
+}

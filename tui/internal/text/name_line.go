@@ -1,0 +1,45 @@
+package text
+
+import "thuky/meeting/lang"
+
+// AnswerNameLines asks about each paragraph that may be a name.
+var AnswerNameLines = &Command{
+	Label:    lang.Text{"trả lời về các dòng có dấu ?", "answer for the ? lines"},
+	Synonyms: lang.Text{"dòng đang chờ, dấu hỏi", "waiting line, doubtful name, question mark"},
+}
+
+// The texts about a paragraph that may be a name.
+var (
+	NameLinesNotice = lang.Text{
+		"Dòng có thể là tên: %d. Trả lời: Shift+F4.", "Lines that may be names: %d. Shift+F4 asks.",
+	}
+	NameRowsHint = lang.Text{
+		"Dòng có dấu ? đã vào biên bản. Nếu là tên, nhấn Shift+F4.",
+		"A ? line is in the minutes. If it is a name, press Shift+F4.",
+	}
+	NameHidden = lang.Text{"một dòng đang ẩn", "a hidden line"}
+
+	NameAskNominee = lang.Text{"Dòng này có phải đề cử?", "Is this a nominee?"}
+	NameAskHead    = lang.Text{"Dòng này có phải người phụ trách kiểm phiếu?", "Is this the head teller?"}
+	NameAskTeller  = lang.Text{"Dòng này có phải người kiểm phiếu?", "Is this a teller?"}
+	NameAskSpeaker = lang.Text{"Dòng này có phải người phát biểu?", "Is this a speaker?"}
+	NameAskGuest   = lang.Text{"Dòng này có phải khách mời?", "Is this a guest?"}
+	NameTypedFirst = lang.Text{"gõ đầu tiên", "typed first"}
+	NameTypedAfter = lang.Text{"gõ sau %s", "typed after %s"}
+
+	NameIsMinuted  = lang.Text{"Đã ghi vào biên bản. Có thể trả lời sau.", "It is minuted. You can answer later."}
+	NameMustAnswer = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you go on."}
+	NameIsStray    = lang.Text{
+		"Dòng này gõ khi còn câu hỏi chưa trả lời, nên có thể dành cho ô khác.",
+		"You typed this past a question, so it may be meant for another box.",
+	}
+	NameNeedsF9 = lang.Text{"Nếu là tên: F9, khi phòng không xem.", "For a name: F9, out of the room's sight."}
+
+	NameIsNew      = lang.Text{"Tên mới: %s", "New name: %s"}
+	NewNameOfWords = lang.Text{"tên mới (%d chữ)", "new name (%d-word)"}
+	NameIsListed   = lang.Text{"%s (đã có trong danh sách)", "%s (already listed)"}
+	NameChoose     = lang.Text{"chọn tên", "choose a name"}
+	NameIsRemark   = lang.Text{"là ý kiến", "a remark"}
+	NameDelete     = lang.Text{"xóa", "delete"}
+	NameLater      = lang.Text{"để sau", "later"}
+)

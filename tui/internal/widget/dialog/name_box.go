@@ -1,0 +1,153 @@
+package dialog
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/parse/who"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A box for names records a sure name at once. This file says which lines are sure, and reads the others for
+// a [NameQuestion].
+
+// AsNameBox sets the [Traits.NameBox] of p, and returns p. Call it after [Pick.ForNames].
+func (p *Pick) AsNameBox(box meeting.NameBox) *Pick {
+	p.names.box = box
+	return p
+}
+
+func (fm *Form) focusedNameBox() meeting.NameBox {
+	if box := fm.fields[fm.focus].Names.Box; box != nil {
+		return box(fm.values())
+	}
+	return meeting.NameBox{}
+}
+
+// HasChosenRow reports whether d is a picker in which the secretary has moved to a row.
+func HasChosenRow(d Dialog) bool {
+	p, ok := d.(*Pick)
+	return ok && p.moved && len(p.shown) > 0
+}
+
+// IsSureName reports whether the box d knows who is meant by its line l. It then records that name, or gives
+// the reason why it cannot. If isEnter is false, the key leads on to the details of the name.
+func IsSureName(d Dialog, l Line, isEnter bool) bool {
+	if p, ok := d.(*Pick); ok {
+		switch {
+		case HasChosenRow(p), !isEnter && p.isDoubtfulName():
+			return true
+		case p.isInDoubt(), isEnter && fitsAfterTitle(p.names.directory.Find(l.Text)):
+			return false
+		}
+		isRefused := p.SelectedRow() >= 0 && len(p.names.match.Entries) <= 1 && p.findsListed() &&
+			p.options[p.shown[p.cursor]].DisabledReason != ""
+		return isRefused || (p.enterChooses() && line.Read(l.Text, l.Focus) != line.Text)
+	}
+
+	fm, reading := FormIn(d), line.Read(l.Text, l.Focus)
+	matcher := fm.matchers[fm.focus]
+	isDoubtful := matcher.match(l.Text).likely != "" || fitsAfterTitle(matcher.directory.Find(l.Text))
+	isName := reading == line.Answer || reading == line.NewName
+	return isName && !l.IsInDoubt && !isDoubtful && fm.nameWarning(fm.focus, l.Text) == nil
+}
+
+// fitsAfterTitle reports whether m is a title and a part of a listed name, as "bà Tuyết" and "Mr Pike" are.
+func fitsAfterTitle(m who.Match) bool {
+	mayFit := m.Fit == who.Possible || m.Fit == who.Likely
+	return mayFit && m.HasTitle && !m.IsWhole && m.Entries[0].IsInMeeting
+}
+
+// NameReadings holds the ways in which a picker could record a line.
+type NameReadings struct {
+	Rows  []Option // those for listed people come first
+	Guess string   // the label of the row that [YesKey] takes, or ""
+	// IsOnlyNames is true if the line seems to hold nothing else.
+	IsOnlyNames bool
+}
+
+// ReadNames returns the readings of typed. It leaves the filter text of p undefined.
+func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
+	SetLine(p, typed)
+	r.IsOnlyNames = p.findsListed() || p.names.question != noQuestion || p.reading.IsAttempt ||
+		p.names.directory.IsOnlyNames(typed)
+	if m := p.names.directory.Find(typed); fitsAfterTitle(m) {
+		r.Guess = cmp.Or(m.Only(who.Possible), &who.Entry{}).Name
+	} else if len(p.shown) > 0 && !p.mustChoose() {
+		if !p.enterChooses() || p.isInDoubt() {
+			p.selectTypedName(f)
+		}
+		r.Guess = p.options[p.shown[p.cursor]].Label
+	}
+
+	if p.typedRow < 0 {
+		p.offerLast(typed)
+	}
+	rows := p.readingRows(f, typed)
+	r.Rows = slices.DeleteFunc(slices.Clone(rows), func(o Option) bool { return o.IsNewName })
+	if len(r.Rows) == 0 {
+		r.Rows = p.rowsForWordsOf(f, typed)
+	}
+	r.Rows = append(r.Rows, slices.DeleteFunc(rows, func(o Option) bool { return !o.IsNewName })...)
+	return r
+}
+
+// readingRows returns the first listed rows of p, and those for its filter text. typed gives their further facts.
+func (p *Pick) readingRows(f widget.Frame, typed string) (rows []Option) {
+	const mostListed = 8
+	for row, i := range p.shown {
+		o, isTyped := p.options[i], p.typedRow >= 0 && i >= p.typedRow
+		if isTyped && o.PublicLabel == "" {
+			o.PublicLabel, o.IsNewName = f.T(text.NewNameOfWords, len(strings.Fields(typed))), true
+		}
+		if row >= mostListed && !isTyped {
+			continue
+		}
+		if p.names.addFacts != nil {
+			o.Result = p.names.addFacts(typed, o.Result)
+		}
+		rows = append(rows, o)
+	}
+	return rows
+}
+
+// rowsForWordsOf returns the rows of the people whom single words of typed name, as in "Lộc làm trưởng ban".
+func (p *Pick) rowsForWordsOf(f widget.Frame, typed string) (rows []Option) {
+	const mostNamesakes = 4
+	for word := range strings.FieldsSeq(typed) {
+		word = strings.Trim(word, ",;:()")
+		if !name.IsCapitalised(word) || !line.HasWord(word) {
+			continue
+		}
+		m := p.names.directory.FindWords(word)
+		if m.Fit < who.Sure || m.Entries[0].IsOrganisation {
+			continue
+		}
+
+		for _, e := range m.Entries[:min(len(m.Entries), mostNamesakes)] {
+			if !slices.ContainsFunc(rows, func(o Option) bool { return o.Label == e.Name }) {
+				SetLine(p, e.Name)
+				rows = append(rows, p.readingRows(f, typed)[0])
+			}
+		}
+	}
+	return rows
+}
+
+// ProposeOption chooses the option with the given index in the field with the given label. It does nothing
+// if there is no such field, if the user has been to it, or if fm is nil.
+func (fm *Form) ProposeOption(label lang.Text, option int) {
+	if fm == nil {
+		return
+	}
+	at := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.Label == label && fd.Choice.Options != nil })
+	if at >= 0 && !fm.visited[at] {
+		fm.chosen[at], fm.fields[at].Value = option, fm.fields[at].Choice.Options[option]
+	}
+}

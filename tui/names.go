@@ -55,7 +55,8 @@ func (a *App) routeToNames(c *ui.Context, msg tea.Msg) (_ tea.Cmd, used bool) {
 		return nil, false
 	}
 	for _, act := range a.names.Actions(c) { // like any command, it sets the dialog aside and then rebuilds it
-		return a.runCommand(menu.Run{Screen: menu.AnyScreen, Action: act}), true
+		a.startDetour(menu.Run{Screen: menu.AnyScreen, Action: act})
+		return a.handle(act.Do()), true
 	}
 	return nil, false
 }

@@ -24,8 +24,8 @@ var (
 	NameAskTeller  = lang.Text{"Dòng này có phải người kiểm phiếu?", "Is this a teller?"}
 	NameAskSpeaker = lang.Text{"Dòng này có phải người phát biểu?", "Is this a speaker?"}
 	NameAskGuest   = lang.Text{"Dòng này có phải khách mời?", "Is this a guest?"}
-	NameTypedFirst = lang.Text{"gõ đầu tiên", "typed first"}
-	NameTypedAfter = lang.Text{"gõ sau %s", "typed after %s"}
+	NameTypedFirst = lang.Text{"dòng gõ đầu tiên", "the line typed first"}
+	NameTypedAfter = lang.Text{"dòng gõ sau %s", "the line typed after %s"}
 
 	NameIsMinuted  = lang.Text{"Đã ghi vào biên bản. Có thể trả lời sau.", "It is minuted. You can answer later."}
 	NameMustAnswer = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you go on."}
@@ -35,11 +35,12 @@ var (
 	}
 	NameNeedsF9 = lang.Text{"Nếu là tên: F9, khi phòng không xem.", "For a name: F9, out of the room's sight."}
 
-	NameIsNew      = lang.Text{"Tên mới: %s", "New name: %s"}
-	NewNameOfWords = lang.Text{"tên mới (%d chữ)", "new name (%d-word)"}
-	NameIsListed   = lang.Text{"%s (đã có trong danh sách)", "%s (already listed)"}
-	NameChoose     = lang.Text{"chọn tên", "choose a name"}
-	NameIsRemark   = lang.Text{"là ý kiến", "a remark"}
-	NameDelete     = lang.Text{"xóa", "delete"}
-	NameLater      = lang.Text{"để sau", "later"}
+	NameIsNew        = lang.Text{"Tên mới: %s", "New name: %s"}
+	NewNameOfWords   = lang.Text{"tên mới (%d chữ)", "new name (words: %d)"}
+	NameIsGuessedNew = lang.Text{"là tên mới", "a new name"}
+	NameIsListed     = lang.Text{"%s (đã có trong danh sách)", "%s (already listed)"}
+	NameChoose       = lang.Text{"chọn tên", "choose a name"}
+	NameIsRemark     = lang.Text{"là ý kiến", "a remark"}
+	NameDelete       = lang.Text{"xóa", "delete"}
+	NameLater        = lang.Text{"để sau", "later"}
 )

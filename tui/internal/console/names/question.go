@@ -169,7 +169,8 @@ func titleFor(l meeting.NameLine) lang.Text {
 
 // placeOf says which recorded name precedes l.
 func placeOf(c *ui.Context, l meeting.NameLine) string {
-	switch m := c.Meeting; {
+	m := c.Meeting
+	switch {
 	case l.At == 0:
 		return c.T(text.NameTypedFirst)
 	case l.List == meeting.TellerList:

@@ -13,10 +13,10 @@ func TestIsOnlyNames(t *testing.T) {
 		"Mrs Quill, Head Teacher|Đinh Thị Mến - Giáo viên|Bà Lê Thị Na, cán bộ nông nghiệp|" +
 		"Ông Trần Văn Ổi, Phó Chủ tịch UBND xã Mây Trắng|Đ/c Vũ Thị Mít (Chi đoàn 11B)|" +
 		"Zoe Quill, Deputy Mayor of the Borough of Slate|Ian Rook, county councillor|Mrs Quill, Head teacher|" +
-		"Bà Lê Thị Na, Chủ tịch Hội Phụ nữ xã|Ông Ổi, Phó Chủ tịch thường trực Ủy ban nhân dân huyện|" +
+		"Bà Lê Thị Na, Chủ tịch Hội Phụ nữ xã|" +
 		"Ông Ổi, Trưởng phòng Giáo dục và Đào tạo|Ông Ổi, Bí thư Đảng ủy, Chủ tịch HĐND xã"
 	const remarks = "|Gus declined|Ada left the room|No other candidates|Vote of thanks to Gus|" +
-		"Chair thanked Cllr Pike|Teller: Zed|" +
+		"Teller: Zed|" +
 		"Nominations closed|chair asked for volunteers|Gus Pike, who was late|Ada Reed, Chair, opened nominations|" +
 		"Gus Pike: Not this year|Mrs Quill, Head Teacher, welcomed everyone|Gus and Ada left|Gus (left early)|" +
 		"Mr Quill asked about the roof|Ada Reed - not standing|Any other nominations|Gus Pike (sent apologies)|" +

@@ -45,6 +45,8 @@ func (d *Directory) IsOnlyNames(line string) bool {
 	called, post := CutPost(line)
 	isOffice := post != "" && (roster.IsOffice(post) || roster.NamesParty(name.Capitalise(post)))
 	switch {
+	case post != "" && endsInRemark(post):
+		return false
 	case post != "" && d.Find(called).Fit >= Likely:
 		// A listed person needs no introduction, so "Ông Bo, Chủ tịch điều hành bầu cử" is a remark about him.
 		const longestPost = 4 // words
@@ -56,6 +58,20 @@ func (d *Directory) IsOnlyNames(line string) bool {
 	return !strings.Contains(line, ":") && !slices.ContainsFunc(d.Split(line), func(m Match) bool {
 		return (m.Fit == None || m.hasAside) && !isNameWithAnyTitle(line[m.Start:m.End])
 	})
+}
+
+// endsInRemark reports whether post ends in more words without a capital than a post usually has, as "Chủ tịch xã tặng
+// hoa" and "Treasurer, stood down" do.
+func endsInRemark(post string) bool {
+	words, most := strings.Fields(post), 4 // "cán bộ nông nghiệp"
+	for i, word := range slices.Backward(words) {
+		if name.IsCapitalised(word) {
+			words, most = words[i+1:], 2 // "Hội Phụ nữ xã"
+			break
+		}
+	}
+	_, afterComma, hasComma := strings.CutLast(post, ", ")
+	return (len(words) > most || (hasComma && !name.IsCapitalised(afterComma))) && !roster.IsOnlyOffice(post)
 }
 
 // mayBePost reports whether the text after a name is neither another name nor the rest of that one.

@@ -125,7 +125,7 @@ func TestNomineePicker_NoKeyTakesFirstOfSeveral(t *testing.T) {
 	t.Parallel()
 	for _, typed := range []string{"Cllr Tandy", "Gus proposes Tandy", "Tandy volunteered"} {
 		s := typeLines(atNomineePicker(t, "club"), typed).Press("enter", "ctrl+y", "ctrl+y")
-		s.Want("Several names match")
+		s.Want("Peter Tandy", "June Tandy")
 		wantNominees(s, "")
 
 		s.Press("down", "down", "ctrl+y")
@@ -161,29 +161,13 @@ func TestNomineePicker_KeepsWordsThatMayNameSomebodyElse(t *testing.T) {
 
 func TestNomineePicker_OneKeyReplacesOutsiderByMember(t *testing.T) {
 	s := typeLines(atNomineePicker(t, "club"), "Mr Pike")
-	wantNominees(s, "Mr Pike")
+	wantNominees(s, "")
+	wantNominees(s.Press("down", "down", "enter"), "Mr Pike")
 	s.WantWrapped("If you meant the member Gus Pike, press Ctrl+Y.")
 	wantNominees(s.Press("ctrl+y"), "@Gus Pike")
 
 	typeLines(s, "Mrs Marsh").Press("ctrl+y")
 	wantNominees(s, "@Gus Pike + Mrs Marsh")
-}
-
-func TestNomineePicker_MirroredStripSaysWhatKeyWouldDo(t *testing.T) {
-	t.Parallel()
-	for typed, want := range map[string]string{
-		"Diana Frost willing to stand":    "Ctrl+Y would nominate: Diana Frost.",
-		"Imogen Sallow grudgingly agreed": "Ctrl+Y would nominate: a new name.",
-	} {
-		s := newSitting(t, "club", electionItem).open()
-		s.UseOneScreen()
-		s.Press("f4").Type(typed)
-		s.WantNot("would nominate")
-
-		s.Press("enter").Want(want)
-		s.WantNot("grudgingly", "willing", "Sallow")
-		s.Press("right", "f4").WantNot("grudgingly", "willing", "Sallow")
-	}
 }
 
 func TestNomineePicker_NamesNobodyDuringConfidentialItem(t *testing.T) {

@@ -47,7 +47,7 @@ func TestPicker_MarksNoNamesakeUntilOneIsChosen(t *testing.T) {
 	s := atNomineePicker(t, "club").Press("Tandy")
 	s.Want("Several names match")
 	s.WantNot("▸ Peter", "▸ June")
-	s.WantNoEvents(func() { s.Press("enter", "enter", "f4", "ctrl+y") })
+	wantNominees(s.Press("enter", "enter", "f4", "ctrl+y"), "")
 
 	s.Press("down").Want("▸ Peter Tandy", "(Enter)")
 	wantNominees(s.Press("enter"), "@Peter Tandy")
@@ -58,7 +58,7 @@ func TestPicker_OffersYesKeyOnlyWithItsQuestion(t *testing.T) {
 	s := atNomineePicker(t, "club").Press("Dianna Frost")
 	s.Assert(!offersKey(s, dialog.YesKey), "Ctrl+Y is offered before the question")
 
-	s.Press("enter").Want("Do you mean Diana Frost?")
+	s.Press("enter").Want("Ctrl+Y Diana Frost")
 	s.Assert(offersKey(s, dialog.YesKey), "Ctrl+Y is not offered")
 	wantNominees(s.Press("ctrl+y"), "@Diana Frost")
 }
@@ -66,8 +66,8 @@ func TestPicker_OffersYesKeyOnlyWithItsQuestion(t *testing.T) {
 func TestNomineePicker_QuestionNamesNominee(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
-		"Diana Frost standing again": "Ctrl+Y would nominate: Diana Frost.",
-		"Imogen Sallow volunteered":  "Ctrl+Y would nominate: “Imogen Sallow”.",
+		"Diana Frost standing again": "Ctrl+Y Diana Frost",
+		"Imogen Sallow volunteered":  "New name: “Imogen Sallow”",
 	} {
 		typeLines(atNomineePicker(t, "club"), typed).WantWrapped(want)
 	}

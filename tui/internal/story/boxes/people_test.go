@@ -63,6 +63,7 @@ var nameBoxes = []nameBox{
 func isMeant(stored, typed, meant string) bool {
 	joined := strings.NewReplacer(" & ", " + ", " và ", " + ", " and ", " + ", ", ", " + ")
 	return slices.ContainsFunc(strings.Split(meant, " / "), func(want string) bool {
+		stored = strings.TrimPrefix(stored, "đồng chí ") // a speaker keeps a typed honorific
 		return joined.Replace(stored) == joined.Replace(want) || (want == "words" && stored == typed)
 	})
 }

@@ -8,9 +8,10 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/widget/dialog"
 )
 
-func TestTellers_UnfamiliarWordsAfterCommaWait(t *testing.T) {
+func TestTellers_UnfamiliarWordsAfterCommaAreMarked(t *testing.T) {
 	t.Parallel()
 	for _, remark := range []string{
 		"Trần Quốc Bảo, xin không tham gia", "Lê Văn Ổi, đã về", "ông Trần Quốc Bảo, xin không tham gia vì bận việc",
@@ -18,8 +19,8 @@ func TestTellers_UnfamiliarWordsAfterCommaWait(t *testing.T) {
 	} {
 		t.Run(remark, func(t *testing.T) {
 			s := atTellers(t)
-			s.WantNoEvents(func() { typeLines(s, remark).Press("enter", "f4") })
-			typeLines(s, "Lý Thị Mít, tổ văn").Press("ctrl+y", "f4", "ctrl+n")
+			typeLines(s, remark).Press("enter")
+			typeLines(s, "Lý Thị Mít, tổ văn").Press("ctrl+y", "shift+f4", "ctrl+n")
 			storytest.WantText(t, tellers(s), "Lý Thị Mít - tổ văn", "!Bảo", "!Ổi")
 			wantTypedLines(s, remark)
 		})
@@ -38,8 +39,12 @@ func TestTellers_FamiliarPositionsNeedNoKey(t *testing.T) {
 // atHeadTeller returns a story in which F4 has asked for the head teller.
 func atHeadTeller(t *testing.T) *story.Story {
 	t.Helper()
-	s := typeLines(atNomineePicker(t, "school"), "Tạ Minh Khôi", "Cao Văn Sấu")
-	for presses := 0; !strings.Contains(s.Screen(), "▸ Họ tên"); presses++ {
+	return goToHeadTeller(newSitting(t, "school", electionItem).open())
+}
+
+func goToHeadTeller(s *story.Story) *story.Story {
+	typeLines(s.Press("f4"), "Tạ Minh Khôi", "Cao Văn Sấu")
+	for presses := 0; dialog.TraitsOf(s.App.Controls().Dialog()).NameBox.List != meeting.TellerList; presses++ {
 		s.Assert(presses < 4, "F4 does not ask for the head teller")
 		s.Press("f4")
 	}
@@ -55,7 +60,7 @@ func wantRoles(s *story.Story, head, others string) {
 	}
 }
 
-func TestHeadTeller_WaitingLineKeepsRole(t *testing.T) {
+func TestHeadTeller_MarkedLineTakesRole(t *testing.T) {
 	t.Parallel()
 	steps := [][]string{{"chị Hà", "enter"}, {"Đinh Văn"}, {" Na", "enter"}, {"Vũ Thị Mít", "enter"}, {"f4"}}
 	for killedAfter := range len(steps) + 1 {
@@ -66,7 +71,9 @@ func TestHeadTeller_WaitingLineKeepsRole(t *testing.T) {
 				kill(s)
 			}
 		}
-		wantRoles(s, "", "Đinh Văn Na, Vũ Thị Mít")
+		if killedAfter == len(steps)-1 { // the question does not return by itself
+			s.Press("f4")
+		}
 
 		typeLines(s.Press("ctrl+y"), "Lê Văn Ổi")
 		wantRoles(s, "Phạm Thu Hà", "Đinh Văn Na, Vũ Thị Mít, Lê Văn Ổi")
@@ -80,21 +87,21 @@ func TestHeadTeller_IsFirstNameIfNoneWaits(t *testing.T) {
 
 func TestHeadTeller_RetypedNameTakesRole(t *testing.T) {
 	t.Parallel()
-	wantRoles(typeLines(atHeadTeller(t), "chị Hà", "Phạm Thu Hà", "Vũ Thị Mít"), "Phạm Thu Hà", "Vũ Thị Mít")
-	wantRoles(typeLines(atHeadTeller(t), "Lý Thị Na, tổ văn", "Vũ Thị Mít", "Lý Thị Na"), "Lý Thị Na", "Vũ Thị Mít")
+	s := typeLines(atHeadTeller(t), "chị Hà", "Phạm Thu Hà", "Vũ Thị Mít").Press("f4")
+	s.Want("Phạm Thu Hà (đã có trong danh sách)")
+	wantRoles(s.Press("ctrl+y"), "Phạm Thu Hà", "Vũ Thị Mít")
+	wantTypedLines(s)
 
-	s := typeLines(atHeadTeller(t), "chị Hà", "Vũ Thị Mít").Press("f4", "ctrl+u")
-	wantRoles(typeLines(s, "Lê Văn Ổi"), "Lê Văn Ổi", "Vũ Thị Mít")
+	s = typeLines(atHeadTeller(t), "Lý Thị Na, tổ văn", "Vũ Thị Mít", "Lý Thị Na").Press("f4", "ctrl+y")
+	wantRoles(s, "Lý Thị Na", "Vũ Thị Mít")
+	storytest.WantText(t, tellers(s), "Na - tổ văn")
 }
 
-func TestHeadTeller_DiscardedLinePassesRoleToFirstTeller(t *testing.T) {
+func TestHeadTeller_DiscardedLineLeavesRoleToFirstTeller(t *testing.T) {
 	t.Parallel()
-	for _, discard := range []string{"esc", "ctrl+n", "ctrl+u f4", "ctrl+u f3", "ctrl+u esc"} {
-		s := typeLines(atHeadTeller(t), "chị Hà", "Đinh Văn Na", "Vũ Thị Mít").Press("f4")
-		wantRoles(s.Press(strings.Fields(discard)...), "Đinh Văn Na", "Vũ Thị Mít")
-		s.Assert(discard != "ctrl+n" || len(typedLines(s)) == 1, "the minutes have %q", typedLines(s))
+	for key, paragraphs := range map[string]int{"delete": 0, "ctrl+n": 1} {
+		s := typeLines(atHeadTeller(t), "chị Hà", "Đinh Văn Na", "Vũ Thị Mít").Press("f4", key)
+		wantRoles(s, "Đinh Văn Na", "Vũ Thị Mít")
+		s.Assert(len(typedLines(s)) == paragraphs, "after %s, the minutes have %q", key, typedLines(s))
 	}
-
-	s := typeLines(atHeadTeller(t), "chị Hà", "The rope broke.").Press("f4", "esc")
-	wantRoles(typeLines(s, "Đinh Văn Na", "Vũ Thị Mít"), "Đinh Văn Na", "Vũ Thị Mít")
 }

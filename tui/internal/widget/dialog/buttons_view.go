@@ -58,5 +58,5 @@ func (k Key) Label() string {
 	if letter, ok := strings.CutPrefix(k.Name, "ctrl+"); ok {
 		return "Ctrl+" + strings.ToUpper(letter)
 	}
-	return name.Capitalise(k.Name)
+	return name.Capitalise(strings.Replace(k.Name, "delete", "del", 1))
 }

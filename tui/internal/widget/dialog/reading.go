@@ -31,7 +31,8 @@ type Reading struct {
 	// Prompt, if not empty, asks for that selection. It replaces the hints that take every choice for a name.
 	Prompt string
 
-	// IsAttempt is true if the line is meant as an answer, even if the box cannot take it as it is.
+	// IsAttempt is true if the line is meant as an answer, even if the box cannot take it as it is. In a
+	// picker, that means that it is nothing but names.
 	IsAttempt bool
 	// IsTentative is true if the line is an answer only if the secretary confirms it before typing on.
 	IsTentative bool

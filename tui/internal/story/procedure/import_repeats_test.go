@@ -76,7 +76,8 @@ func TestScoreSheet_AsksWhichMemberUnknownRowIs(t *testing.T) {
 	} {
 		previewScores(s, "Đơn vị|Tổng điểm", "C. Sương|95", "Ban Mưa|94", "Báo Mây|93")
 		s.WantNoEvents(func() {
-			s.Press("f4", "f4", "enter")
+			s.Press("f4").Want("C. Sương → Cục Sương")
+			s.Press("space", "f4", "f4", "enter")
 			listed := s.Listed()
 			s.Assert(strings.HasPrefix(listed[0], "Cục Sương"), "the choices are %q", listed)
 			mayAdd := strings.Contains(strings.Join(listed, "\n"), text.RepeatAdd[lang.English])

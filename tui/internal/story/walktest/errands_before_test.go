@@ -77,6 +77,7 @@ func fileErrands() []scenario {
 			openingList("Đơn vị", story.MemberNames[0], story.MemberNames[1], "Vụ Gió"), save),
 		errand("importer.meaningPicker", planned, openingList("Đơn vị", "Vụ Gió"), pressing("right", "enter")),
 		errand("importer.askAboutRepeat", planned, openingList("Đơn vị|Tổng điểm", "Vụ Gió|95"), save),
+		errand("importer.askAboutPairs", planned, openingList("Đơn vị|Tổng điểm", "Vụ TCCB|95"), save),
 		errand("importer.thousandsPicker", story.Created(0),
 			openingList("Đơn vị|Tổng điểm", "Vụ Gió|1.250", "Vụ Mưa|1.125"), save),
 		errand("importer.votesPicker", storytest.FiveOwners(meeting.Britain, tally.Agree)[:3],

@@ -103,6 +103,8 @@ func (t *term) isLetter() bool {
 
 func (t *term) isNumber() bool { return strings.Trim(t.key, "0123456789") == "" }
 
+func (t *term) hasDigit() bool { return strings.ContainsFunc(t.key, unicode.IsDigit) }
+
 func (t *term) hasVowel() bool { return strings.ContainsAny(t.key, "aeiouy") }
 
 // isAfterMark reports whether any punctuation precedes w.
@@ -143,6 +145,12 @@ func (all phrases) lengthAtStart(typed []word) (length int) {
 func keyOf(words []word) string {
 	keys := slice.Map(words, func(w word) string { return w.key })
 	return strings.Join(keys, " ")
+}
+
+// textOf returns words as they were written, with the marks between them.
+func textOf(words []word) string {
+	parts := slice.Map(words, func(w word) string { return w.gap + w.text })
+	return name.Normalize(strings.Join(parts, ""))
 }
 
 // withoutAccents returns words as they would be typed without any accents.

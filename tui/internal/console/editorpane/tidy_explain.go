@@ -3,6 +3,7 @@ package editorpane
 import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor/abbreviation"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -38,7 +39,8 @@ func unexplainedWords(c *ui.Snapshot) (words []shortName) {
 	}
 
 	isAsked := map[string]bool{}
-	for _, n := range withoutConfidential(c, shortNamesIn(c, c.Abbreviations.Unexplained)) {
+	unexplained := shortNamesIn(c, (*who.Directory).Abbreviations, c.Abbreviations.Unexplained)
+	for _, n := range withoutConfidential(c, unexplained) {
 		if !isAsked[n.Short] {
 			words, isAsked[n.Short] = append(words, n), true
 		}

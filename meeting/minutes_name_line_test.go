@@ -22,7 +22,7 @@ func init() {
 			SpeechQueued{ID: "late", Speaker: "ông Tám"}, NameLineAnswered{Line: remark})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return NameLineAnswered{Line: speaker} })
-	outcomeTable = append(outcomeTable, "name-line-answered/1 not-begun + adjourned adjourned adjourned")
+	outcomeTable = append(outcomeTable, "name-line-answered/1 +   NotRunning planned")
 	randomBodies["name-line-answered/1"] = func(generator) Body { return NameLineAnswered{Line: speaker} }
 }
 
@@ -43,7 +43,7 @@ func TestNameLineAnswered_HidesLineUntilUndone(t *testing.T) {
 		t.Error("the line is still there")
 	}
 
-	r.do(Undone{1})
+	r.do(Undone{r.m.Head().Seq})
 	if _, exists := r.m.Text(key); !exists || len(r.m.NameLines()) != 1 {
 		t.Error("the line has not returned")
 	}

@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/console/names"
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/shell/retrace"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -47,7 +48,9 @@ func (a *App) routeToNames(c *ui.Context, msg tea.Msg) (_ tea.Cmd, used bool) {
 		return nil, false
 	}
 	if req, used := a.names.Handle(a.namesContext(c), msg); used {
-		return a.handle(req), true
+		cmd := a.handle(req)
+		a.path.isOneOff = !a.saves.InProgress() // a restart repeats only the keys that write a line
+		return cmd, true
 	}
 
 	key, _ := msg.(tea.KeyPressMsg)
@@ -59,6 +62,15 @@ func (a *App) routeToNames(c *ui.Context, msg tea.Msg) (_ tea.Cmd, used bool) {
 		return a.handle(act.Do()), true
 	}
 	return nil, false
+}
+
+// handleNames carries out r. A box that an answer opens again continues the way to the earlier one.
+func (a *App) handleNames(r names.WithContext) tea.Cmd {
+	req := r(a.namesContext(a.screenContext()))
+	if ui.RecordedBy(req) != nil {
+		a.path.Note(retrace.InputOf(tea.KeyPressMsg{Code: tea.KeyEnter}), true)
+	}
+	return a.handle(req)
 }
 
 // nameNotice returns the reminder of the name lines for the focus.

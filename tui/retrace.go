@@ -131,7 +131,7 @@ func (a *App) followPath() {
 		a.path.Lose()
 	}
 
-	top := a.dialogs.Top()
+	top := a.names.BehindQuestion(&a.dialogs)
 	isAside := top != nil && (top.Traits().IsOneOff || top == a.quitDialog || a.screens.Correction != nil)
 	a.path.Follow(retrace.Scene{
 		Top: top, Dialogs: a.dialogsWithInterrupted(), Seq: ui.LastEventButText(a.ledger.M),

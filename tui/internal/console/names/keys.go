@@ -88,6 +88,13 @@ func (a *Asker) Handle(c *Context, msg tea.Msg) (_ request.Request, used bool) {
 
 func (a *Asker) isAsking(c *Context) bool { return a.question != nil && c.Dialogs.Top() == a.question }
 
+// BehindQuestion returns the top dialog other than the question, or nil if there is none. A restart returns to it.
+func (a *Asker) BehindQuestion(dialogs *dialog.Stack) dialog.Dialog {
+	behind := dialogs.Clone()
+	behind.Close(a.question)
+	return behind.Top()
+}
+
 func isStepKey(key string) bool {
 	return key == dialog.SkipKey || slices.Contains(dialog.DefaultKeys, key)
 }

@@ -30,7 +30,7 @@ func TestWaiting_NomineeHoldsMeetingAtItsElection(t *testing.T) {
 	for i, leave := range waysToLeave[:3] {
 		s := typeLines(atNomineePicker(t, "club"), "Ilse van der Meer", "flora")
 		leave(s)
-		s.WantText(text.NameMustAnswer)
+		s.Want(text.NameMustAnswer[lang.English])
 
 		m := s.M()
 		s.Assert(m.RunningItem() == m.Items[1] && len(m.Rounds) == 0, "way %d has moved on", i)
@@ -43,7 +43,7 @@ func TestWaiting_NomineeOfNewPostReturnsAfterKill(t *testing.T) {
 	t.Parallel()
 	s := newSitting(t, "club", debateItem).open().Press(ui.ElectionKey, "Treasurer", "f4")
 	kill(typeLines(s, "Ilse van der Meer"))
-	s.Want("? “Ilse van der Meer”")
+	s.Want("Nominate: Treasurer", "? “Ilse van der Meer”")
 	wantNominees(s.Press("f4", "ctrl+y"), "Ilse van der Meer")
 	wantTypedLines(s)
 }

@@ -81,10 +81,11 @@ func mirroredNominees(t *testing.T, list string) *story.Story {
 func TestNameLines_NomineesKeepTheirOrder(t *testing.T) {
 	t.Parallel()
 	const remark, sentence = "A member asked how long the term is", "The chair said two years."
-	s := typeLines(atNomineePicker(t, "club"), "Ed volunteered", "una de Voss", "cyril", remark, sentence, "diana")
-	wantTypedLines(s, "Ed volunteered", "una de Voss", remark, sentence)
+	s := atNomineePicker(t, "club")
+	typeLines(s, "Edwin volunteered", "una de Voss", "cyril", remark, sentence, "diana")
+	wantTypedLines(s, "Edwin volunteered", "una de Voss", remark, sentence)
 
-	settle(s, map[string]string{"Ed volunteered": "Edwin Lake", "una de Voss": "“una de Voss”", remark: asRemark})
+	settle(s, map[string]string{"Edwin volunteered": "Edwin Lake", "una de Voss": "“una de V", remark: asRemark})
 	wantNominees(s, "@Edwin Lake + una de Voss + @Cyril Marsh + @Diana Frost")
 	wantTypedLines(s, remark, sentence)
 	s.Want("Nominate: Treasurer")
@@ -177,8 +178,8 @@ func TestNameLines_RemarkCostsF4NoPress(t *testing.T) {
 
 func TestNameLines_VoteFormListsLineAndTakesItsAnswer(t *testing.T) {
 	t.Parallel()
-	s := typeLines(atNomineePicker(t, "club"), "Ed volunteered", "flora").Press("f4", "f4")
-	s.Want("unopposed", "Shift+F4", "“Ed volunteered”")
+	s := typeLines(atNomineePicker(t, "club"), "Edwin volunteered", "flora").Press("f4", "f4")
+	s.Want("unopposed", "Shift+F4", "“Edwin volunteered”")
 
 	s.Press("shift+f4", "down", "enter").WantNot("unopposed", "Shift+F4")
 	wantNominees(s, "@Edwin Lake + @Flora Wren")
@@ -187,16 +188,16 @@ func TestNameLines_VoteFormListsLineAndTakesItsAnswer(t *testing.T) {
 
 	s.Press("ctrl+z")
 	wantNominees(s, "@Flora Wren")
-	wantTypedLines(s, "Ed volunteered")
+	wantTypedLines(s, "Edwin volunteered")
 }
 
 func TestNameLines_LapseWhenVoteOpensOrItemEnds(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atNomineePicker(t, "club"), "Gus declined", "flora").Press("f4", "f4", "enter")
-	s.Assert(len(s.M().Rounds) == 1 && s.M().NameLines() == nil, "the line outlasts the vote")
+	s.Assert(len(s.M().Rounds) == 1 && len(s.M().NameLines()) == 0, "the line outlasts the vote")
 
 	s = typeLines(atSpeakers(t, "club"), "It went on").Press("f4")
-	s.Assert(s.M().RunningItem() == s.M().Items[2] && s.M().NameLines() == nil, "the line outlasts its item")
+	s.Assert(s.M().RunningItem().ID == s.M().Items[2].ID && len(s.M().NameLines()) == 0, "the line outlasts its item")
 	wantTypedLines(s, "It went on")
 }
 
@@ -206,14 +207,14 @@ func TestNameLines_BackspaceOrFullStopResumesLine(t *testing.T) {
 	typeLines(s, "Gus declined", ".")
 	wantNominees(s, "@June Tandy")
 	wantTypedLines(s, "Gus declined.")
-	s.Assert(s.M().NameLines() == nil, "a finished sentence is marked")
+	s.Assert(len(s.M().NameLines()) == 0, "a finished sentence is marked")
 }
 
 func TestNameLines_SentencesAndLabelledLinesGetNoMark(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atNomineePicker(t, "club"), "It rained.", "Action: Diana to pay the bill", "flora", "Zoe Quill")
 	s.WantNot("Shift+F4", "? “")
-	s.Assert(s.M().NameLines() == nil && len(s.M().Actions) == 1, "the marks are %v", s.M().NameLines())
+	s.Assert(len(s.M().NameLines()) == 0 && len(s.M().Actions) == 1, "the marks are %v", s.M().NameLines())
 }
 
 func TestNameLines_EscBeforeEnterDiscardsName(t *testing.T) {
@@ -295,5 +296,5 @@ func TestNameLines_MouseAnswersAndSkipsMarkedRows(t *testing.T) {
 	s.Want("▸  1 Cyril Marsh")
 
 	storytest.ClickText(s.Press("shift+f4"), "A remark")
-	s.Assert(s.M().NameLines() == nil, "the button does not answer")
+	s.Assert(len(s.M().NameLines()) == 0, "the button does not answer")
 }

@@ -22,7 +22,7 @@ func TestSpeakerPicker_FindsMemberByFlat(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]meeting.ID{
 		"Hùng 301": story.MemberID(1), "ông Hùng 3": story.MemberID(2),
-		"Hùng 3 lần vắng": "", "Hùng 502": "", "Trần Hùng 301": "",
+		"Hùng 3 lần vắng": "", "Hùng 502": "", "Hùng 30": "", "Trần Hùng 301": "",
 	} {
 		s := story.Open(t, flatOwners()).Choose(text.SpeechAdd).Press(typed, "enter")
 		var got meeting.ID

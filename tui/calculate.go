@@ -48,12 +48,14 @@ func (a *App) calculate(r ui.Calculate) tea.Cmd {
 	return a.read(func() tea.Msg {
 		c := snapshot()
 		result := r(c)
-		if record, ok := result.(ui.Record); ok { // validating a correction replays the meeting
-			req := ledger.Request{Bodies: record.Bodies, At: c.Now, Device: device}
-			record.Validated = ledger.Validate(c.Meeting, req)
-			result = record
+		var validated ledger.Validation
+		if bodies := ui.RecordedBy(result); bodies != nil { // validating a correction replays the meeting
+			validated = ledger.Validate(c.Meeting, ledger.Request{Bodies: bodies, At: c.Now, Device: device})
 		}
+
 		return request.Run(func() tea.Cmd {
+			a.validated = validated
+			defer func() { a.validated = ledger.Validation{} }()
 			if a.calculation == started { // another may have begun after input stopped waiting
 				a.calculation = nil
 			}

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/tui/internal/console/names"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/ledger"
@@ -217,6 +218,7 @@ func (a *App) reopenDialogs() tea.Cmd {
 	if isBack {
 		a.path.Return(*p, a.dialogs.Top())
 		a.line.KeepWaitingOf(line)
+		a.handle(names.WithContext(a.names.AskAgain))
 	} else {
 		a.goBackTo(a.ledger.Drafts)
 		a.line = line

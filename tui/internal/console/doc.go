@@ -11,6 +11,7 @@
 //   - correct: correcting earlier entries
 //   - keyhelp: the keys that the footer, the control strip and the help offer
 //   - typing: the line in which characters gather
+//   - names: doubtful names, which keep their places until the secretary answers
 //   - menu: the F2 key
 //   - checklist: preparing a formal meeting
 //   - editorpane: the minutes editor on the agenda and minutes screens

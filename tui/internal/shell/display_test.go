@@ -20,6 +20,7 @@ func drawnRows(t *testing.T, storage display.Storage) []string {
 	facts := display.Facts{
 		Now: eventTime, Storage: storage, NextStep: ui.Action{Command: text.AdHoc(lang.Same("Mend the roof"))},
 	}
+	facts.Undo = func() ui.Action { return ui.Action{DisabledReason: ui.FixedReason(meeting.ErrNothingToUndo)} }
 	facts.RoomContext.Meeting = d.Meeting()
 	screen := display.Display{
 		Terminal: &d.Terminal, Screens: d.Workspace, Room: d.Room, Dialogs: d.Dialogs, Status: d.Status,

@@ -2,6 +2,7 @@ package story
 
 import (
 	"maps"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -87,6 +88,7 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 		s.T.Fatal(err)
 	}
 	s.App, s.Program = app, teadriver.Start(s.T, app, 80, 24, s.Outside...)
+	s.DrawsAlways = os.Getenv("THUKY_DRAW_ALWAYS") != ""
 	s.LargeText = func() string {
 		if p, covers := app.RoomPicture(); covers {
 			return "\n" + p.String()

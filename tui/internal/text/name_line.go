@@ -19,7 +19,7 @@ var (
 	}
 	NameHidden = lang.Text{"một dòng đang ẩn", "a hidden line"}
 
-	NameAskNominee = lang.Text{"Dòng này có phải đề cử?", "Is this a nominee?"}
+	NameAskNominee = lang.Text{"Dòng này có phải đề cử?", "Is this a candidate?"}
 	NameAskHead    = lang.Text{"Dòng này có phải người phụ trách kiểm phiếu?", "Is this the head teller?"}
 	NameAskTeller  = lang.Text{"Dòng này có phải người kiểm phiếu?", "Is this a teller?"}
 	NameAskSpeaker = lang.Text{"Dòng này có phải người phát biểu?", "Is this a speaker?"}
@@ -28,7 +28,7 @@ var (
 	NameTypedAfter = lang.Text{"dòng gõ sau %s", "the line typed after %s"}
 
 	NameIsMinuted  = lang.Text{"Đã ghi vào biên bản. Có thể trả lời sau.", "It is minuted. You can answer later."}
-	NameMustAnswer = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you go on."}
+	NameMustAnswer = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you continue."}
 	NameIsStray    = lang.Text{
 		"Dòng này gõ khi còn câu hỏi chưa trả lời, nên có thể dành cho ô khác.",
 		"You typed this past a question, so it may be meant for another box.",

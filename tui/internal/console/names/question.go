@@ -61,6 +61,19 @@ func (a *Asker) askAboutNew(c *Context, key meeting.EntryKey, wantsDetails bool)
 	return open
 }
 
+// AskAgain returns the request that reopens the question after a restart, if its line was the last thing typed.
+// Otherwise it returns nil.
+func (a *Asker) AskAgain(c *Context) request.Request {
+	typed, _ := dialog.LineOf(c.Dialogs.Top(), c.IsPrompted)
+	for _, l := range c.NameLines() {
+		isLast := c.Meeting.WordingHistory(l.Key)[0].Event.Seq == c.Meeting.Head().Seq
+		if isLast && typed.Text == "" && l.List == c.Dialogs.Traits().NameBox.List {
+			return a.askAboutNew(c, l.Key, false)
+		}
+	}
+	return nil
+}
+
 // ask returns the request that opens the question about lines[at]. next follows its answer. It is nil if the
 // secretary has just typed the line.
 func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.Request) request.Request {
@@ -69,7 +82,7 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 	q := &dialog.NameQuestion{
 		Title: c.T(titleFor(l)), Position: widget.FormatPosition(at, len(lines)), Words: l.Text,
 		Place: placeOf(c.Context, l), Remark: a.answer(l, false, nil, next), Delete: a.answer(l, true, nil, next),
-		IsJustTyped: next == nil, MustAnswer: a.isStraying,
+		Note: r.Prompt, IsJustTyped: next == nil, MustAnswer: a.isStraying,
 		IsOnlyName: l.IsOnlyNames && !strings.ContainsAny(l.Text, ",:(–-"),
 		Exposure:   func() dialog.Exposure { return c.Exposure(section) },
 	}

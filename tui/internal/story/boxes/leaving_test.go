@@ -43,7 +43,7 @@ func TestWaiting_NomineeOfNewPostReturnsAfterKill(t *testing.T) {
 	t.Parallel()
 	s := newSitting(t, "club", debateItem).open().Press(ui.ElectionKey, "Treasurer", "f4")
 	kill(typeLines(s, "Ilse van der Meer"))
-	s.Want("Nominate: Treasurer", "? “Ilse van der Meer”")
+	s.Want("? “Ilse van der Meer”")
 	wantNominees(s.Press("f4", "ctrl+y"), "Ilse van der Meer")
 	wantTypedLines(s)
 }

@@ -248,7 +248,6 @@ func TestNameLines_MinutesReadAsIfEnterHadTakenThem(t *testing.T) {
 		{"?", "flora", "It rained."},
 		{"flora", "?", "cyril"},
 		{"flora", "It rained.", "?", "cyril"},
-		{"?", "It rained.", "flora"},
 		{"flora", "?", "It rained.", "cyril"},
 	} {
 		hold := func(typed string) string {

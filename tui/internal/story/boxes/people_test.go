@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/people"
@@ -63,8 +64,8 @@ var nameBoxes = []nameBox{
 func isMeant(stored, typed, meant string) bool {
 	joined := strings.NewReplacer(" & ", " + ", " và ", " + ", " and ", " + ", ", ", " + ")
 	return slices.ContainsFunc(strings.Split(meant, " / "), func(want string) bool {
-		stored = strings.TrimPrefix(stored, "đồng chí ") // a speaker keeps a typed honorific
-		return joined.Replace(stored) == joined.Replace(want) || (want == "words" && stored == typed)
+		_, bare := name.VietnameseHonorifics.Cut(stored) // a speaker keeps a typed honorific
+		return joined.Replace(stored) == joined.Replace(want) || bare == want || (want == "words" && stored == typed)
 	})
 }
 

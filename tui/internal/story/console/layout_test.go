@@ -104,10 +104,11 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 // F4 neither picks the first row of a list nor confirms a near miss.
 func TestNextStep_NeverPicksForUser(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	for _, keys := range [][]string{story.Keys("2 enter"), append(story.Keys("4 +"), "Thanh ta Bộ")} {
-		s.WantNoEvents(func() { s.Press(keys...).Press("f4", "f4", "f4") })
-		s.Press("esc")
-	}
+	s.WantNoEvents(func() { s.Press(story.Keys("2 enter")...).Press("f4", "f4", "f4") })
+	s.Press("esc").Press(story.Keys("4 +")...).Press("Thanh ta Bộ", "f4", "f4", "f4")
+	s.Assert(len(s.M().Elections[0].Nominees) == 0, "F4 has confirmed a near miss")
+
+	s.Press("delete", "esc")
 	s.Sign("+").Press("thanh tra", "f4", "f4")
 	s.Assert(len(s.M().Elections[0].Nominees) == 1, "the member that was searched for is not nominated")
 }

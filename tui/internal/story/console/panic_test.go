@@ -79,7 +79,7 @@ func TestPanic_InKeyRecordsNothing(t *testing.T) {
 
 func TestPanic_InClickIsReported(t *testing.T) {
 	s := openFragile(t)
-	s.clockFailsIn = "performMouse"
+	s.clockFailsIn = "handleMouse"
 	storytest.ClickText(s.Story, "People")
 	s.wantReport(text.CrashInAction, 0)
 }

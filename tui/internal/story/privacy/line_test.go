@@ -201,6 +201,12 @@ func TestLine_StripSaysThatItWasRefused(t *testing.T) {
 	for _, isConfidential := range []bool{false, true} {
 		inEveryFocus(t, mirrored, isConfidential, func(s *story.Story, _ lineFocus) {
 			before := s.Press("zqx").Screen()
+			if dialog.TraitsOf(s.App.Controls().Dialog()).NameBox.List != "" { // it minutes the line, and asks
+				s.Press("enter").WantNot("zq")
+				s.Want("Ctrl+N")
+				return
+			}
+
 			s.WantNoEvents(func() { s.Press("enter") })
 			s.WantNot("zq")
 			isNew := func(sign string) bool {

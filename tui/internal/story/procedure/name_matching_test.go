@@ -76,10 +76,9 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 		"3": func() bool { return len(s.M().Speeches) == 0 },
 	} {
 		s.Sign(screen).Sign("+").Press("thai nguyem", "enter")
-		s.WantText(text.PickNearly, "Thái Nguyên")
-		s.Press("esc").Sign("+").Press("intl law", "enter")
-		s.WantText(map[string]lang.Text{"4": text.NomineeOrRemark, "3": text.LineNoName}[screen])
-		s.Press("esc")
+		s.Want("? “thai nguyem”", "Thái Nguyên")
+		s.Press("delete", "esc").Sign("+").Press("intl law", "enter").Want("? “intl law”")
+		s.Press("delete", "esc")
 		s.Assert(none(), "an unknown name was accepted")
 	}
 	s.Show(ui.NominationsScreen).Sign("+").Press("down", "tab", "thai nguyem")
@@ -170,7 +169,7 @@ func TestSpeakerPicker_FindsSubstituteByEitherName(t *testing.T) {
 func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 	s := story.Open(t, storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
 		Show(ui.NominationsScreen).Sign("+").Press("Nguyễn Thị Hòa", "tab")
-	s.WantText(text.PickNearly, "Nguyễn Thị Hoa")
+	s.Want("? “Nguyễn Thị Hòa”", "Nguyễn Thị Hoa")
 	s.Press("ctrl+y", "enter", "nguyen thi hoa", "enter", "enter")
 	n := s.M().Election(story.MinistryAward).Nominees
 	s.Assert(len(n) == 2 && n[0].Name == "Nguyễn Thị Hòa" && n[1].Unit == story.MemberID(1), "the nominees are %+v", n)

@@ -189,12 +189,13 @@ func TestSpeakers_SpeechEndsWithItem(t *testing.T) {
 	s.Assert(s.M().Speaking() != nil && s.M().RunningItem() != nil, "beginning an item ended the speech")
 }
 
-func TestSpeaker_AmbiguousSearchWaits(t *testing.T) {
+func TestSpeaker_AmbiguousSearchIsMarked(t *testing.T) {
 	t.Parallel()
 	s := atDirections(t, "").Press("f4", "van", "enter", "Ưu tiên việc tồn đọng.", "enter")
 	s.Want("“van”")
-	s.Assert(s.ItemText(0) == "Ưu tiên việc tồn đọng.", "the minutes have %q", s.ItemText(0))
+	s.Assert(s.ItemText(0) == "van\nƯu tiên việc tồn đọng.", "the minutes have %q", s.ItemText(0))
 
-	s.Press("f4", "ctrl+u", "khach", "enter", "f4", "down", "down", "enter", "ctrl+y")
+	s.Press("f4").Want("Mai Văn Khách")
+	s.Press("delete", "khach", "enter", "f4", "down", "down", "enter", "ctrl+y")
 	wantAssigners(s, "Mai Văn Khách")
 }

@@ -10,7 +10,6 @@ package teadriver
 import (
 	"errors"
 	"image"
-	"os"
 	"reflect"
 	"regexp"
 	"runtime"
@@ -35,7 +34,7 @@ type Program struct {
 	// OnKey, if set, is called before the model receives each key press.
 	OnKey func(tea.KeyPressMsg)
 	// DrawsAlways makes the program draw after each message, as Bubble Tea does. Otherwise it draws only
-	// when the test reads the screen. The variable THUKY_DRAW_ALWAYS sets it for every test.
+	// when the test reads the screen.
 	DrawsAlways bool
 
 	t        testing.TB
@@ -59,7 +58,6 @@ type Program struct {
 func Start(t testing.TB, model tea.Model, width, height int, outside ...string) *Program {
 	t.Helper()
 	p := &Program{t: t, model: model, outside: outside, arrived: make(chan tea.Msg, 100)}
-	p.DrawsAlways = os.Getenv("THUKY_DRAW_ALWAYS") != ""
 	p.update(tea.BatchMsg{model.Init()})
 	p.Send(tea.ColorProfileMsg{Profile: colorprofile.TrueColor}, tea.WindowSizeMsg{Width: width, Height: height})
 	return p

@@ -2,13 +2,11 @@ package voting_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/storytest"
 )
 
 // atNominees returns a meeting in the box for the nominees for Treasurer.
@@ -44,8 +42,8 @@ func TestNominees_RejectionMayBeAName(t *testing.T) {
 	t.Parallel()
 	s := atNominees(t).Press("No Confidence", "enter", "f4")
 	wantBallot(s, "")
-	s.Assert(!strings.Contains(storytest.PrintedMinutes(s), "No Confidence"), "the line is minuted")
 	wantBallot(s.Press("down", "down", "down", "enter"), "", "No Confidence")
+	s.Assert(s.ItemText(1) == "", "the minutes have %q", s.ItemText(1))
 }
 
 func TestNominees_RejectionAmongNamesIsNoNominee(t *testing.T) {

@@ -119,9 +119,7 @@ func TestNomineePicker_WaitingLinesArriveWholeAndUnseen(t *testing.T) {
 			var typed []string
 			for _, i := range random.Perm(len(lines))[:4] {
 				s.Type(lines[i].typed)
-				if box, _ := dialog.LineOf(s.App.Controls().Dialog(), true); !box.IsAttempt || lines[i].isRemark() {
-					typed = append(typed, lines[i].typed)
-				}
+				typed = append(typed, lines[i].typed)
 				for range 1 + random.IntN(3) {
 					s.WantNot(lines[i].typed, "[“"+story.Truncate(lines[i].typed, 1))
 					s.Press("enter")
@@ -132,9 +130,6 @@ func TestNomineePicker_WaitingLinesArriveWholeAndUnseen(t *testing.T) {
 			typeLines(s, "Ok.")
 			wantNominees(s, "")
 			wantTyped(s, append(typed, "Ok.")...)
-			if len(typed) < 4 {
-				s.Want(text.LinesWaiting.In(l, 4-len(typed)))
-			}
 		}
 	}
 }
@@ -145,9 +140,10 @@ func TestNomineePicker_StoresFactsOfSelectedRow(t *testing.T) {
 		h := electionSitting(t, l)
 		for i, line := range seeded.Sample(nomineeLines(t, l, nomineeLine.waits)) {
 			s := typeLines(openSitting(t, h).Press("f4"), line.typed)
-			row := rand.New(rand.NewPCG(uint64(i), 0)).IntN(len(s.Listed()))
-			shown := s.Listed()[row]
-			s.Press(slices.Repeat([]string{"down"}, row)...).Press("ctrl+y")
+			readings := s.App.Controls().Dialog().(*dialog.NameQuestion).Names
+			row := rand.New(rand.NewPCG(uint64(i), 0)).IntN(len(readings))
+			shown := readings[row].Label
+			s.Press(slices.Repeat([]string{"down"}, row+1)...).Press("ctrl+y")
 
 			m, rest := s.M(), shown
 			for _, n := range nominees(m) {
@@ -168,7 +164,7 @@ func TestNomineePicker_CtrlRShowsWaitingLineWithItsReadings(t *testing.T) {
 	s := typeLines(atMirroredPicker(t, electionSitting(t, lang.English)), "Zoe Tansy and Una Voss")
 	s.Want("Ctrl+Y", "Ctrl+N")
 	s.WantNot("Tansy")
-	s.Press("ctrl+r").Want("Zoe Tansy and Una Voss", "[“Zoe Tansy” + “Una Voss”]")
+	s.Press("ctrl+r", "down").Want("Zoe Tansy and Una Voss", "“Zoe Tansy” + “Una Voss”")
 }
 
 func TestNomineePicker_OtherKeysWriteWaitingLine(t *testing.T) {
@@ -201,7 +197,7 @@ func TestNomineePicker_WaitingLineSurvivesRestart(t *testing.T) {
 func TestNomineePicker_AsksIfWholeNameAlsoStartsAnother(t *testing.T) {
 	bodies := storytest.MeetingOfPeople("Hoàng Văn Quất", "Tạ Thị Hoa")
 	s := typeLines(story.Open(t, bodies).Show(ui.NominationsScreen).Sign("+"), "hoa")
-	s.WantText(text.PickAmbiguous)
+	s.Want("Hoàng Văn Quất", "Tạ Thị Hoa")
 	wantNominees(s.Press("up", "enter"), "@Tạ Thị Hoa")
 }
 

@@ -66,8 +66,9 @@ func fitsAfterTitle(m who.Match) bool {
 
 // NameReadings holds the ways in which a picker could record a line.
 type NameReadings struct {
-	Rows  []Option // those for listed people come first
-	Guess string   // the label of the row that [YesKey] takes, or ""
+	Rows   []Option // those for listed people come first
+	Guess  string   // the label of the row that [YesKey] takes, or ""
+	Prompt string   // see [Reading.Prompt]
 	// IsOnlyNames is true if the line seems to hold nothing else.
 	IsOnlyNames bool
 }
@@ -75,6 +76,7 @@ type NameReadings struct {
 // ReadNames returns the readings of typed. It leaves the filter text of p undefined.
 func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	SetLine(p, typed)
+	r.Prompt = p.reading.Prompt
 	r.IsOnlyNames = p.findsListed() || p.names.question != noQuestion || p.reading.IsAttempt ||
 		p.names.directory.IsOnlyNames(typed)
 	if m := p.names.directory.Find(typed); fitsAfterTitle(m) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"thuky/data/archive"
 	"thuky/data/disk"
@@ -18,13 +17,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-// HandOverBook packs the meetings with the given IDs into one handover file, with the
-// scans of their signed minutes, and returns its path. If it returns both a path and
+// HandOverBook packs the meetings with the given IDs into one handover file, with their
+// attachments, and returns its path. If it returns both a path and
 // an error, the error describes what the file lacks.
 func (be Backend) HandOverBook(ids []string) (path string, err error) {
 	var records []archive.Archive
-	var scanErr error
-	scans := map[string]string{}
+	attached := handover.Attached{Folder: be.attachmentFolder()}
 	for _, id := range ids {
 		events, err := be.Events(id)
 		if err != nil {
@@ -37,11 +35,8 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 
 		records = append(records, archive.Archive{ID: id, Events: events})
 		path = be.bookPath(v.Meeting.Info, "", handover.Extension)
-		if scan := v.Meeting.SignedCopy.File; scan != "" {
-			folder := be.meetingFolder(v.Meeting)
-			scans[id] = filepath.Join(folder, filepath.Base(scan))
-			scanErr = errors.Join(scanErr, checkSignedCopy(v.Meeting, folder))
-		}
+		be.AdoptScan(v.Meeting, attached.Folder)
+		attached.List = append(attached.List, v.Meeting.Attachments...)
 	}
 
 	rules, err := be.Setting(meeting.NamedRulesKey)
@@ -52,11 +47,11 @@ func (be Backend) HandOverBook(ids []string) (path string, err error) {
 	if err := disk.MakeFolder(be.ExportFolder()); err != nil {
 		return "", fault.MakingFolder(be.ExportFolder(), err)
 	}
-	skipped, err := handover.WriteBook(path, records, scans, be.databaseDir(), rules)
+	skipped, err := handover.WriteBook(path, records, attached, be.databaseDir(), rules)
 	if err != nil {
 		return "", err
 	}
-	return path, errors.Join(skipped, scanErr)
+	return path, skipped
 }
 
 // bookPath returns an unused path for the book of the organisation in info, whose name ends with
@@ -88,15 +83,11 @@ func (be Backend) TakeOverBook(path string) ([]meeting.ImportedCopy, error) {
 	if err != nil {
 		return imported, err
 	}
-	err = doubtsOf(records)
-	scanned := slices.DeleteFunc(records, func(r bookRecord) bool { return r.Meeting.SignedCopy.File == "" })
-	folders := map[string]string{}
-	for _, r := range scanned {
-		folders[r.ID] = be.meetingFolder(r.Meeting)
-	}
-	err = errors.Join(err, handover.UnpackBook(path, folders, be.databaseDir()))
-	for _, r := range scanned {
-		err = errors.Join(err, checkSignedCopy(r.Meeting, folders[r.ID]))
+
+	err = errors.Join(doubtsOf(records), handover.UnpackTemplates(path, be.databaseDir()))
+	for _, c := range imported {
+		received := MeetingsWithAttachments(be.Source(), c.ID)
+		err = errors.Join(err, ReceiveAttachments(be.attachmentFolder(), path, received...))
 	}
 	return imported, errors.Join(err, be.mergeSavedRules(handover.Rules(path)))
 }

@@ -14,11 +14,14 @@ import (
 	"thuky/meeting/paper"
 )
 
-var documentsFileSuffix = lang.Text{"-van-ban", "-documents"}
+var (
+	documentsFileSuffix = lang.Text{"-van-ban", "-documents"}
+	signedCopyName      = lang.Text{"bien-ban-da-ky", "signed-minutes"}
+)
 
 // HandOverDocuments packs only the public documents of a book into one ZIP file, and returns its path. The
 // file has the book's tables, and a folder for each meeting with the types of document that kinds returns and
-// any scan of its signed minutes. meetings must not be empty.
+// any signed copy of its public minutes. meetings must not be empty.
 //
 // It exports every document afresh, and leaves the export folders alone. If it returns both a path and an
 // error, the error is a warning.
@@ -43,15 +46,16 @@ func (be Backend) HandOverDocuments(
 		}
 	}
 
-	scans := map[string]string{}
+	signed := map[string]meeting.Attachment{}
 	note(fresh.ExportDocument(tables, []string{"docx", "xlsx"}))
 	for i, m := range meetings {
 		progress(i, len(meetings))
 		note(fresh.Export(m, kinds(m), []string{"docx", "pdf"}, func(int, int) {}))
-		if m.SignedCopy.File != "" {
-			folder, scan := be.meetingFolder(m), filepath.Base(m.SignedCopy.File)
-			scans[filepath.Base(fresh.meetingFolder(m))+"/"+scan] = filepath.Join(folder, scan)
-			note(nil, checkSignedCopy(m, folder))
+
+		be.AdoptScan(m, be.attachmentFolder())
+		for _, a := range m.Public().AttachmentsOf(meeting.Owner{Document: meeting.MinutesDocument}) {
+			file := signedCopyName[m.Info.Locale.Lang()] + "-" + a.File.Sum[:8] + a.File.Extension
+			signed[filepath.Base(fresh.meetingFolder(m))+"/"+file] = a
 		}
 	}
 	if failure, hasFailed := errors.AsType[*export.FileError](errors.Join(problems...)); hasFailed {
@@ -59,7 +63,7 @@ func (be Backend) HandOverDocuments(
 	}
 
 	path = be.bookPath(meetings[len(meetings)-1].Info, documentsFileSuffix[tables.Lang], ".zip")
-	skipped, err := handover.WriteDocuments(path, fresh.Out, scans)
+	skipped, err := handover.WriteDocuments(path, fresh.Out, be.attachmentFolder(), signed)
 	if err != nil {
 		return "", err
 	}

@@ -57,13 +57,7 @@ func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
 		appendTo(t, to, id, formalCorrection("here"))
 	}
 	appendTo(t, from, "apart", formalCorrection("there"))
-	m, err := meeting.Fold(events)
-	must(t, err)
-	scan := filepath.Join(t.TempDir(), "scan.pdf")
-	writeFile(t, scan, []byte("signed"))
-	kept, err := from.KeepSigned(m, scan)
-	must(t, err)
-	appendTo(t, from, "new", kept)
+	keepScanAsEarlierRelease(t, from, "new")
 	file, err := from.HandOverBook(ids)
 	must(t, err)
 
@@ -79,7 +73,7 @@ func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
 			t.Errorf("imported %s as %v, want %s", got, stored, want)
 		}
 	}
-	if got := readFile(t, filepath.Join(to.meetingFolder(m), kept.File)); string(got) != "signed" {
+	if got := scanOf(t, to, "new"); got != "signed" {
 		t.Errorf("the scan is %q", got)
 	}
 	if _, err := archive.ReadFile(file); !errors.Is(err, fault.ErrNotArchive) {
@@ -89,14 +83,9 @@ func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
 
 func TestHandOverDocuments_PacksNoRecordOrEarlierFile(t *testing.T) {
 	t.Parallel()
-	events, err := demo.Conference(lang.English).Finished()
-	must(t, err)
-	m, err := meeting.Fold(events)
-	must(t, err)
-	be, scan := newBookBackend(t), filepath.Join(t.TempDir(), "scan.pdf")
-	writeFile(t, scan, []byte("signed"))
-	m.SignedCopy, err = be.KeepSigned(m, scan)
-	must(t, err)
+	be, _ := withMeeting(t, demo.Conference(lang.English).Finished)
+	keepScanAsEarlierRelease(t, be, demo.ID)
+	m := folded(t, be, demo.ID)
 	writeFile(t, filepath.Join(be.meetingFolder(m), "minutes-edited.docx"), []byte("words that she deleted"))
 
 	agenda := func(*meeting.Meeting) []string { return []string{"programme"} }

@@ -30,7 +30,7 @@ func TestHandOver_LeavesOutStruckVoteButKeepsEditedFiles(t *testing.T) {
 	edited, outdated := reports[0], reports[1]
 	writeFile(t, edited, []byte("her own"))
 	received, record := filepath.Join(t.TempDir(), "a.thuky"), archive.Archive{ID: "demo", Events: events[:1]}
-	must(t, errors.Join(handover.Write(received, record, filepath.Dir(edited), t.TempDir(), nil)))
+	must(t, errors.Join(handover.Write(received, record, handover.Attached{}, filepath.Dir(edited), t.TempDir(), nil)))
 	wantOnlyEditedPacked(t, be, edited, outdated)
 
 	// The same holds for a secretary who received both files, in a folder that she had already.
@@ -60,8 +60,8 @@ func TestTakeOver_OlderFileReturnsNoConfidentialText(t *testing.T) {
 
 	documents, received := t.TempDir(), filepath.Join(t.TempDir(), "a.thuky")
 	writeFile(t, filepath.Join(documents, "minutes.pdf"), []byte("the complaint"))
-	must(t, errors.Join(handover.Write(received, archive.Archive{ID: "demo", Events: events[:2]}, documents,
-		t.TempDir(), nil)))
+	must(t, errors.Join(handover.Write(received, archive.Archive{ID: "demo", Events: events[:2]},
+		handover.Attached{}, documents, t.TempDir(), nil)))
 
 	for local, isPublic := range map[int]bool{2: true, 3: false} {
 		store := newStore(t)

@@ -71,10 +71,9 @@ func TestHandOver_RoundTrip(t *testing.T) {
 	must(t, err)
 	sender, recipient := newStore(t), newStore(t)
 	must(t, sender.Import("demo-2020", events))
-	scan := filepath.Join(t.TempDir(), "Quét 1.PDF")
-	writeFile(t, scan, []byte("đã ký"))
 	from := Backend{Keeper: backup.NewKeeper(sender), Out: t.TempDir()}
-	kept, err := from.KeepSigned(m, scan)
+	keepScanAsEarlierRelease(t, from, "demo-2020")
+	events, err = from.Events("demo-2020")
 	must(t, err)
 	rules := func(rules []meeting.NamedRule) []byte { raw, err := json.Marshal(rules); must(t, err); return raw }
 	must(t, sender.SaveSetting(meeting.NamedRulesKey, rules(meeting.StandardNamedRules()[:2])))
@@ -89,15 +88,14 @@ func TestHandOver_RoundTrip(t *testing.T) {
 			t.Fatalf("TakeOver returned %q, %v", id, err)
 		}
 	}
-	folder := filepath.Join(to.Out, export.MeetingFolder(m))
-	if got := string(readFile(t, filepath.Join(folder, kept.File))); got != "đã ký" || len(kept.Sum) != 64 {
-		t.Errorf("%+v is %q", kept, got)
+	if got := scanOf(t, to, "demo-2020"); got != "signed" {
+		t.Errorf("the scan is %q", got)
 	}
 	merged, err := recipient.Setting(meeting.NamedRulesKey)
 	if err != nil || strings.Count(strings.ToLower(string(merged)), `"name":`) != 2 {
 		t.Errorf("the saved rules are %s, %v", merged, err)
 	}
-	if _, err := os.Stat(filepath.Join(folder, "bien-ban-hoi-nghi.pdf")); err != nil {
+	if _, err := os.Stat(filepath.Join(to.meetingFolder(m), "bien-ban-hoi-nghi.pdf")); err != nil {
 		t.Error(err)
 	}
 	more, err := meeting.Continue(events,

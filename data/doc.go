@@ -20,7 +20,8 @@
 //	regular    opens regular files only
 //
 // Packages ballots, table, templates and textfile read users' files, export writes
-// documents, and handover packs a meeting for the next secretary. Package etcd
+// documents, and handover packs a meeting for the next secretary. Package attachments
+// stores the files that meetings name, and pdfium draws and binds them. Package etcd
 // stores records on a cluster, and plugs in through [Places].
 //
 // This package may import meeting and its own sub-packages except etcd. Nothing

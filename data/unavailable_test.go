@@ -13,7 +13,6 @@ import (
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/data/templates"
-	"thuky/meeting"
 	"thuky/meeting/lang"
 )
 
@@ -30,7 +29,7 @@ func TestReaders_AdviseClosingFileThatIsHeld(t *testing.T) {
 		"members.xlsx":  func(path string) error { _, err := be.Roster(path, "", ""); return err },
 		"papers.csv":    func(path string) error { _, err := (ballots.Layout{}).CountForSeats(path, 1); return err },
 		"meeting.thuky": func(path string) error { _, err := archive.ReadFile(path); return err },
-		"scan.pdf":      func(path string) error { _, err := be.KeepSigned(&meeting.Meeting{}, path); return err },
+		"scan.pdf":      func(path string) error { return newBookBackend(t).StoreFiles([]string{path})[0].Err },
 		"emblem.png":    func(path string) error { return templates.SetSlideEmblem(t.TempDir(), path) },
 	} {
 		path := filepath.Join(t.TempDir(), name)

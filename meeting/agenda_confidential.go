@@ -34,8 +34,8 @@ var _ = registerEvent[ConfidentialitySet]()
 // ErrConfidential refuses to remove a confidential item whose text or sub-items
 // would then become public.
 var ErrConfidential = newUserError("the item is confidential", lang.Text{
-	"Nội dung này họp kín. Hãy xóa phần ghi chép và các mục con trước, để chúng không bị công khai.",
-	"This item is confidential. Delete its text and sub-items first, so that they do not become public.",
+	"Nội dung này họp kín. Hãy xóa phần ghi chép, tệp đính kèm và các mục con trước, để chúng không bị công khai.",
+	"This item is confidential. Delete its text, attachments and sub-items first, so that they do not become public.",
 })
 
 // ErrUndoPublishes refuses an undo that would make confidential text public.
@@ -122,7 +122,8 @@ func (m *Meeting) checkRemovalRevealsNoSecrets(it *Item) error {
 	isMovedNote := func(text Text) bool { return text.Key != NoteKey(it.ID) }
 	hasText := m.hasMinutesContent(it) || slices.ContainsFunc(m.TypedTextsInSection(section), isMovedNote) ||
 		len(m.Wording(HeadingKey(section)).Lines) > 1
-	return refuseIf(hasText || len(m.ItemWithSubItems(it)) > 1, ErrConfidential)
+	hasFiles := len(m.AttachmentsOf(Owner{Item: it.ID})) > 0
+	return refuseIf(hasText || hasFiles || len(m.ItemWithSubItems(it)) > 1, ErrConfidential)
 }
 
 // checkUndoRevealsNoSecrets returns ErrUndoPublishes if an undo would make
@@ -210,7 +211,7 @@ func (m *Meeting) confidentialEntriesEditedAfter(seq uint64) []EntryKey {
 type Secrets struct {
 	m         *Meeting
 	items     map[ID]ID   // maps each confidential item or sub-item to the outermost one
-	ids       map[ID]bool // sub-items, speeches, motions, elections, votes, decisions and actions
+	ids       map[ID]bool // sub-items, speeches, motions, elections, votes, decisions, actions and attachments
 	mentioned map[ID]bool // every ID in the events that were recorded in closed session
 
 	debates map[EntryKey]bool // the debate on each motion that goes back on a confidential one
@@ -257,11 +258,12 @@ func (m *Meeting) Secrets() Secrets {
 		followsSecret := s.ids[a.Decision] || s.ids[a.inheritedFrom]
 		s.markSecretIf(a.ID, followsSecret || s.isEntryInConfidentialItem(ActionKey(a.ID), a.Item))
 	}
+	s.collectConfidentialAttachments()
 	return s
 }
 
 // IsConfidential reports whether the sub-item, speech, motion, election, vote,
-// decision or action with the given ID is confidential.
+// decision, action or attachment with the given ID is confidential.
 func (s Secrets) IsConfidential(id ID) bool { return s.ids[id] }
 
 // HasItem reports whether the content of an agenda item is confidential.
@@ -361,7 +363,7 @@ func (s Secrets) collectIDsFromClosedSessions() {
 		case Revised, BusinessPlaced: // they may list business of any item
 			continue
 		}
-		if s.HasItem(item) {
+		if s.HasItem(item) && !ConcernsAttachment(step.Body) { // attaching a file must not change the minutes
 			visitStrings(reflect.ValueOf(step.Body), reflect.TypeFor[ID](), func(id string) {
 				s.mentioned[ID(id)] = true
 			})

@@ -79,6 +79,7 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v.Elections = copyAndModifyEach(withoutSecrets(s, m.Elections), s.redactNominations)
 	v.Elections = copyAndModifyEach(v.Elections, s.redactPostponement)
 	v.Elections = copyAndModifyEach(v.Elections, s.redactVacancy)
+	v.Attachments = withoutSecrets(s, m.Attachments)
 	v.Register = filter(m.Register, func(r *Registration) bool { return !s.ids[r.Election] })
 	v.Holdings = filter(m.Holdings, func(h *TimedHolding) bool { return !s.HasItem(h.Item) && !s.ids[h.Round] })
 	if m.Heads != nil && s.ids[m.Heads.ID] {
@@ -205,6 +206,8 @@ func (s Secrets) isPublicEvent(step Step) bool {
 		return !b.Confidential
 	case Revised, ChangeExplained, BusinessPlaced, ProgrammeSet, ParagraphsAnswered, NameLineAnswered:
 		return false // they may concern anything
+	case FileAttached, AttachmentChanged: // they may name a file that was confidential until it was removed
+		return false
 	}
 	for _, field := range idFields(step.Body) {
 		if s.ids[FieldID(step.Body, field)] {

@@ -32,7 +32,7 @@ type Meeting struct {
 	// The record itself: closing, signing, corrections and write-ups.
 	ClosedAt            time.Time          // when the meeting was closed; zero until then
 	Signing             time.Time          // when the minutes were signed; zero until then
-	SignedCopy          SignedCopyKept     // the scan of the signed minutes; zero if there is none
+	SignedCopy          SignedCopyKept     // a scan that an earlier release saved with the exports, if any
 	FormalCorrections   []FormalCorrection // corrections of the signed minutes
 	history             history
 	writeUp             writeUp           // zero unless the meeting is entered afterwards
@@ -110,6 +110,9 @@ type Meeting struct {
 	quorumTotal   QuorumTotal
 	answered      []ParagraphsAnswered // see Answers
 	nameAnswers   []NameLineAnswered
+
+	// Files from elsewhere.
+	Attachments []Attachment // never modified in place
 
 	// The next meeting.
 	NextDate NextDate // zero if not set

@@ -187,6 +187,7 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)
 		more = more && yieldIDs(yield, m.Postponements())
+		more = more && yieldIDs(yield, m.Attachments)
 		for _, e := range m.Elections {
 			more = more && yieldIDs(yield, e.Nominees)
 		}

@@ -166,6 +166,7 @@ func TestFold_KeepsSlipIfItsUndoIsInvalid(t *testing.T) {
 // shortcutEvents lists the types of event whose check and effect depend neither on the order of the typed
 // lines, such as that of the decisions, nor on when the meeting was rebuilt.
 const shortcutEvents = `
+	attachment-changed attachment-moved attachment-removed file-attached
 	action-ticked address-marked adjourned agenda-left-open agenda-planned amended amendment-noted answer-given
 	attendance-counted award-motion-marked business-placed candidate-withdrew card-voted carried-revised
 	casting-vote-allowed casting-vote-given ceremony-prepared chair-passed chair-taken change-explained classified

@@ -65,7 +65,6 @@ func (deviceBackend) TextFiles() []string                  { return nil }
 func (deviceBackend) Encodings() []string                  { return nil }
 func (deviceBackend) TakeOver(string) (string, error)      { return "", errNotAllowedAtDevice }
 func (deviceBackend) HandoverFiles() []string              { return nil }
-func (deviceBackend) SignedFiles() []string                { return nil }
 func (deviceBackend) Open(string) error                    { return errNotAllowedAtDevice }
 func (deviceBackend) Backup(string) error                  { return nil }
 func (deviceBackend) ChooseSecondLocation(string) error    { return errNotAllowedAtDevice }
@@ -115,8 +114,14 @@ func (deviceBackend) HandOver(string, func(done, all int)) (string, error) {
 	return "", errNotAllowedAtDevice
 }
 
-func (deviceBackend) KeepSigned(*meeting.Meeting, string) (meeting.SignedCopyKept, error) {
-	return meeting.SignedCopyKept{}, errNotAllowedAtDevice
+func (deviceBackend) AttachableFiles() (files, folders []string)       { return nil, nil }
+func (deviceBackend) FilesIn(string) (files []string, isFolder bool)   { return nil, false }
+func (deviceBackend) StoreFiles([]string) []meeting.StoredFile         { return nil }
+func (deviceBackend) MissingAttachments(*meeting.Meeting) []meeting.ID { return nil }
+func (deviceBackend) OpenAttachment(meeting.Attachment) error          { return errNotAllowedAtDevice }
+
+func (deviceBackend) ExportBundle(_, _ *meeting.Meeting, _ string, _ func(done, all int)) ([]string, error) {
+	return nil, errNotAllowedAtDevice
 }
 
 func (deviceBackend) MoveOutdatedExports(*meeting.Meeting) (lang.Text, error) {

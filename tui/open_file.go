@@ -18,7 +18,7 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 	current := func() openfile.Context {
 		return openfile.Context{
 			Context: a.screenContext(), Files: a.backend, Home: a.home, Editor: a.minutes.Editor,
-			Projector: a.room, Dialog: a.dialogs.Top(), InMeeting: a.screens.IsOpen(),
+			Attachments: a.attachments, Projector: a.room, Dialog: a.dialogs.Top(), InMeeting: a.screens.IsOpen(),
 		}
 	}
 

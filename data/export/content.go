@@ -15,7 +15,8 @@ import (
 )
 
 // A content identifies what an exported file says, whatever its format, logo and date. It consists of the
-// file's type, a space and a digest. The type is that of a document, [jsonFormat] or [calendarKind].
+// file's type, a space and a digest. The type is that of a document or a bundle, [jsonFormat]
+// or [calendarKind].
 //
 // To export a new type of file, pass its content to writeFile, and add the type to [currentContents].
 type content string
@@ -66,6 +67,8 @@ func currentContents(m *meeting.Meeting, kind string) (contents []content) {
 		return []content{dataContent(m)}
 	case calendarKind:
 		return []content{calendarContent(m)}
+	case paper.PackKind, paper.DossierKind:
+		return []content{bundleContent(m, kind)}
 	case paper.ConfidentialKind:
 		return nil
 	case "conclusions": // the export command answers its question without recording that

@@ -57,6 +57,10 @@ func MoveOutdatedInBook(
 		warning = errors.Join(warning, left)
 	}
 
+	for _, pair := range withdrawLaterPacks(m, dir) {
+		add(pair.moveFiles())
+	}
+
 	meetings, documents := book()
 	for _, other := range meetings {
 		f := Office{}.openMeetingFolders(other, dir)
@@ -106,6 +110,7 @@ func (o Office) openMeetingFolders(m *meeting.Meeting, dir string) *meetingFolde
 // recordHas reports whether an export of the meeting would now have the content c. It builds each type of
 // document at most once, and only if a file needs it.
 func (f *meetingFolders) recordHas(c content) bool {
+	c = c.withoutLastMeeting() // see withdrawLaterPacks
 	if !f.current[c] && !f.isBuilt[c.kind()] {
 		f.isBuilt[c.kind()] = true
 		for _, current := range currentContents(f.m, c.kind()) {
@@ -120,7 +125,7 @@ func (f *meetingFolders) forContent(c content) *exportFolder {
 	if c.kind() == paper.ConfidentialKind {
 		return f.private
 	}
-	f.current[c] = true
+	f.current[c.withoutLastMeeting()] = true
 	return f.public
 }
 

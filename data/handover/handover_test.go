@@ -37,7 +37,7 @@ func TestHandover_RoundTrip(t *testing.T) {
 	file := filepath.Join(documentDir, "ban-giao"+Extension)
 	for range 2 { // the second file must not contain the first
 		record := archive.Archive{ID: "demo-2020", Events: events}
-		skipped, err := Write(file, record, documentDir, templateDir, []byte("[]"))
+		skipped, err := Write(file, record, Attached{}, documentDir, templateDir, []byte("[]"))
 		fixture.Must(t, errors.Join(skipped, err))
 	}
 

@@ -36,14 +36,17 @@ func TestWrite_CoversEveryDependency(t *testing.T) {
 	}
 }
 
-func TestWrite_NamesEmbeddedFonts(t *testing.T) {
+func TestWrite_NamesEmbeddedFontsAndLibraries(t *testing.T) {
 	var output bytes.Buffer
 	if err := Write(&output); err != nil {
 		t.Fatal(err)
 	}
-	for _, font := range []string{"Liberation Serif", "Liberation Sans", "DejaVu Sans"} {
-		if !strings.Contains(output.String(), font) {
-			t.Errorf("no notice names %s", font)
+	for _, part := range []string{
+		"Liberation Serif", "Liberation Sans", "DejaVu Sans",
+		"PDFium", "FreeType", "libjpeg-turbo", "OpenJPEG", "libpng", "Little CMS", "zlib",
+	} {
+		if !strings.Contains(output.String(), part) {
+			t.Errorf("no notice names %s", part)
 		}
 	}
 }

@@ -19,6 +19,7 @@ import (
 	_ "golang.org/x/image/webp" // see pictureFormats
 
 	"thuky/data/disk"
+	"thuky/data/internal/exif"
 	"thuky/data/regular"
 	"thuky/meeting/lang"
 )
@@ -201,5 +202,5 @@ func (u pictureUse) decode(file []byte) (image.Image, error) {
 	flat := image.NewRGBA(image.Rect(0, 0, width, height))
 	draw.Draw(flat, flat.Rect, u.paper, image.Point{}, draw.Src)
 	draw.BiLinear.Scale(flat, flat.Rect, picture, picture.Bounds(), draw.Over, nil)
-	return applyOrientation(flat, exifOrientation(file)), nil
+	return applyOrientation(flat, exif.Orientation(file)), nil
 }

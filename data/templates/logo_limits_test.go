@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"thuky/data/fixture"
+	"thuky/data/internal/exif"
 	"thuky/meeting/lang"
 )
 
@@ -183,7 +184,7 @@ func orientedFiles(t testing.TB, exif []byte) [][]byte {
 	xmp := jpegSegment(0xe1, []byte("http://ns.adobe.com/xap/1.0/\x00"))
 	return [][]byte{
 		slices.Insert(p.Bytes(), pngHeaderSize, pngChunk("eXIf", exif)...),
-		slices.Insert(j.Bytes(), 2, append(xmp, jpegSegment(0xe1, append([]byte(exifPrefix), exif...))...)...),
+		slices.Insert(j.Bytes(), 2, append(xmp, jpegSegment(0xe1, append([]byte("Exif\x00\x00"), exif...))...)...),
 	}
 }
 
@@ -209,7 +210,7 @@ func TestOwnLogo_AppliesEXIFOrientation(t *testing.T) {
 					level, _, _, _ := picture.At(size.X*(1+quarter%2*2)/4, size.Y*(1+quarter/2*2)/4).RGBA()
 					got += fmt.Sprint((level>>8 + 40) / 80)
 				}
-				if got != want || exifOrientation(logo) != 1 {
+				if got != want || exif.Orientation(logo) != 1 {
 					t.Errorf("orientation %d, %v, file %q: got %s, want %s", orientation, order, file[:4], got, want)
 				}
 			}
@@ -226,7 +227,9 @@ func FuzzEXIFOrientation(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		for _, got := range []int{exifOrientation(data), tiffOrientation(data)} {
+		chunk := binary.BigEndian.AppendUint32([]byte("\x89PNG\r\n\x1a\n"), uint32(len(data)))
+		inPNG := slices.Concat(chunk, []byte("eXIf"), data, make([]byte, 4))
+		for _, got := range []int{exif.Orientation(data), exif.Orientation(inPNG)} {
 			if got < 1 || got > 8 {
 				t.Errorf("orientation = %d, want 1 to 8", got)
 			}

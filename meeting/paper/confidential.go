@@ -12,7 +12,7 @@ import (
 
 // ConfidentialKind is the name of the only type of document that has the content
 // of confidential agenda items.
-const ConfidentialKind = "confidential"
+const ConfidentialKind = meeting.ConfidentialDocument
 
 // confidentialVotePrefix starts the file name of each document about a confidential vote.
 var confidentialVotePrefix = lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"}

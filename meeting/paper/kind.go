@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -126,11 +127,13 @@ func Copies(m *meeting.Meeting, kind string) int {
 	return 1
 }
 
-// Title returns the name under which screens list the named type of document.
+// Title returns the name under which screens list the named type of document or [Bundle].
 // It returns the zero Text if there is no such type.
-func Title(kind string) lang.Text { return rowNamed(kind).title }
+func Title(kind string) lang.Text { return cmp.Or(rowNamed(kind).title, bundleRows[kind].title) }
 
 // FileName returns the file name of the named type of document, without an
 // extension, or its usual start if a meeting has several such files. It returns
 // the zero Text if there is no such type.
-func FileName(kind string) lang.Text { return lang.Text(rowNamed(kind).file) }
+func FileName(kind string) lang.Text {
+	return lang.Text(cmp.Or(rowNamed(kind).file, bundleRows[kind].file))
+}

@@ -18,8 +18,9 @@ func (p *program) archiveCommand() *cobra.Command {
 		Use:   p.translate(lang.Text{"archive [HỘI-NGHỊ]", "archive [MEETING]"}),
 		Short: p.translate(lang.Text{"Lưu một hội nghị thành tệp lưu trữ", "Save a meeting as an archive"}),
 		Long: p.translate(lang.Text{
-			"Ghi toàn bộ hồ sơ của hội nghị vào một tệp. Chỉ ghi đè khi tệp đã có là bản cũ của chính hồ sơ đó.",
-			"Writes the meeting's record to one file. " +
+			"Ghi toàn bộ hồ sơ của hội nghị vào một tệp, và chép các tệp đính kèm vào thư mục attachments bên cạnh. " +
+				"Chỉ ghi đè khi tệp đã có là bản cũ của chính hồ sơ đó.",
+			"Writes the meeting's record to one file, and its attachments to a folder beside it. " +
 				"An existing file is replaced only if it is an older copy of that record.",
 		}),
 		Example: p.translate(lang.Text{
@@ -42,7 +43,7 @@ func (p *program) archiveCommand() *cobra.Command {
 					return err
 				}
 				p.out.printLine(path)
-				return nil
+				return p.copyAttachments(source, path, id)
 			})
 		},
 	}

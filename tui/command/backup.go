@@ -15,9 +15,9 @@ func (p *program) backupCommand() *cobra.Command {
 			"Sao lưu cơ sở dữ liệu, kể cả khi đang họp", "Back up the database, even during a meeting",
 		}),
 		Long: p.translate(lang.Text{
-			"Ghi toàn bộ cơ sở dữ liệu vào một tệp. " +
+			"Ghi toàn bộ cơ sở dữ liệu vào một tệp, và chép các tệp đính kèm vào thư mục attachments bên cạnh. " +
 				"Chỉ ghi đè khi tệp đã có là bản sao lưu cũ của chính cơ sở dữ liệu đó.",
-			"Writes the whole database to one file. " +
+			"Writes the whole database to one file, and its attachments to a folder beside it. " +
 				"An existing file is replaced only if it is an older backup of it.",
 		}),
 		Example: p.translate(lang.Text{"thuky backup sao-luu.db", "thuky backup backup.db"}),
@@ -28,7 +28,9 @@ func (p *program) backupCommand() *cobra.Command {
 					return err
 				}
 				p.out.printLine(args[0])
-				return nil
+
+				ids, _ := source.IDs() // a damaged database needs its backup most
+				return p.copyAttachments(source, args[0], ids...)
 			})
 		},
 	}

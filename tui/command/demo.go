@@ -1,6 +1,8 @@
 package command
 
 import (
+	"path/filepath"
+
 	"github.com/spf13/cobra"
 
 	"thuky/data"
@@ -92,6 +94,9 @@ func (p *program) runDemoUI(keeper data.Keeper, opts tui.Options, choice demoOpt
 	opts, err := choice.prepareDemos(keeper, opts, p.lang)
 	if err != nil {
 		return tui.Quit, err
+	}
+	if opts.Demo { // no other database's folder is ours to fill
+		writeDemoPapers(keeper, filepath.Dir(keeper.File().Path()), opts.Offered)
 	}
 	next, err := p.runUI(keeper, opts)
 	if err != nil || next != tui.OpenDemo {

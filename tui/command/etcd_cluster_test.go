@@ -2,6 +2,8 @@ package command
 
 import (
 	"fmt"
+	"io"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -370,4 +372,20 @@ func TestCluster_AsksBeforeReplacingMembersDetails(t *testing.T) {
 	b.wantQuestionOnSave()
 	b.saveAgain()
 	b.Assert(member(4).Phone != "", "saving again did not replace the details")
+}
+
+func TestCluster_CarriesOnlyEventOfAttachment(t *testing.T) {
+	url, file := startCluster(t, story.Created(3)), filepath.Join(t.TempDir(), "Số liệu.xlsx")
+	fixture.Write(t, file, []byte("cells"))
+	runThuky(t, "--db", url, "attach", file, "--to", "2")
+	runThuky(t, "--db", url, "verify")
+
+	fixture.UseHome(t) // another computer
+	var problems strings.Builder
+	status := Run([]string{"--db", url, "--lang", "en", "verify"}, io.Discard, &problems)
+	if status != exitCheckFailed || !strings.Contains(problems.String(), "“Số liệu” is not on this computer") {
+		t.Errorf("verify exits with %d, and says %q", status, &problems)
+	}
+	runThuky(t, "--db", url, "attach", file)
+	runThuky(t, "--db", url, "verify")
 }

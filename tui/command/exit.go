@@ -27,6 +27,8 @@ var (
 	// errCheckFailed means that a command ran to its end, but a check failed or
 	// an import left something out.
 	errCheckFailed = errors.New("did not hold")
+	// errRefused means that a file cannot be attached.
+	errRefused = errors.New("the file was refused")
 	// errReported means that the command's output already shows the problem, so
 	// Run sets the exit status without printing an error.
 	errReported = errors.New("said already")
@@ -47,7 +49,7 @@ func exitStatus(err error) int {
 		return exitPartial
 	case errors.Is(err, errUsage), errors.As(err, &unknown), errors.As(err, &file) && file.InTheWay(),
 		errors.Is(err, ballots.ErrInput), errors.Is(err, roster.ErrInput), errors.Is(err, templates.ErrInput),
-		errors.Is(err, meeting.ErrNotHeld), errors.Is(err, agendatext.ErrUnusable),
+		errors.Is(err, meeting.ErrNotHeld), errors.Is(err, agendatext.ErrUnusable), errors.Is(err, errRefused),
 		fault.Misused(err):
 		return exitBadInput
 	}

@@ -14,10 +14,13 @@ import (
 	"thuky/meeting/slice"
 )
 
+// exportableKinds returns the types of document and of bundle.
+func exportableKinds() []string { return append(export.Papers(), paper.BundleKinds()...) }
+
 // allDocumentFileNames returns the file name of every type of document, in the
 // language l. The help lists these as the values of the --paper flag.
 func allDocumentFileNames(l lang.Lang) []string {
-	return slice.Map(export.Papers(), func(kind string) string { return paper.FileName(kind)[l] })
+	return slice.Map(exportableKinds(), func(kind string) string { return paper.FileName(kind)[l] })
 }
 
 // documentNameCompletions returns the shell completions for the --paper flag,
@@ -25,7 +28,7 @@ func allDocumentFileNames(l lang.Lang) []string {
 // followed by their internal type names.
 func (p *program) documentNameCompletions() []string {
 	names := allDocumentFileNames(p.lang)
-	others := slices.DeleteFunc(export.Papers(), func(kind string) bool { return slices.Contains(names, kind) })
+	others := slices.DeleteFunc(exportableKinds(), func(kind string) bool { return slices.Contains(names, kind) })
 	return append(names, others...)
 }
 

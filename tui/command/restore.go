@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -11,6 +12,7 @@ import (
 	"thuky/data/fault"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/text"
 )
 
@@ -48,6 +50,10 @@ func (p *program) restoreCommand() *cobra.Command {
 				if errors.Is(err, fault.ErrDoubted) {
 					_, err = fmt.Fprintln(p.errOut, text.ExplainAll(p.lang, err))
 				}
+				if len(imported) > 0 {
+					ids := slice.Map(imported, func(c meeting.ImportedCopy) string { return c.ID })
+					err = cmp.Or(err, p.receiveAttachments(args[0], ids...))
+				}
 				return err
 			}
 
@@ -58,6 +64,9 @@ func (p *program) restoreCommand() *cobra.Command {
 			}
 			if doubted {
 				_, err = fmt.Fprintln(p.errOut, p.errorMessage(err))
+			}
+			if err == nil || archive.Partial(err) || errors.Is(err, fault.ErrOlderCopy) {
+				err = cmp.Or(err, p.receiveAttachments(args[0], id))
 			}
 			return err
 		},

@@ -147,7 +147,7 @@ func (p *program) addCommands(root *cobra.Command) {
 	help := p.helpCommand(root)
 	root.SetHelpCommand(help)
 	addGroup(lang.Text{"CHUẨN BỊ VÀ ĐIỀU HÀNH", "MEETINGS"},
-		p.demoCommand(), p.newMeetingCommand(), p.listCommand(), p.templateCommand(),
+		p.demoCommand(), p.newMeetingCommand(), p.listCommand(), p.attachCommand(), p.templateCommand(),
 		p.roomViewCommand(), p.checkScreenCommand())
 	addGroup(lang.Text{"VĂN BẢN VÀ KẾT QUẢ", "DOCUMENTS AND RESULTS"},
 		p.exportCommand(), p.summaryCommand(), p.countCommand())

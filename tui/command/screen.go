@@ -1,12 +1,14 @@
 package command
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"sync"
 	"time"
 
 	"thuky/data"
+	"thuky/data/attachments"
 	"thuky/data/backup"
 	"thuky/data/demo"
 	"thuky/data/fault"
@@ -66,7 +68,9 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 
 	mirror := data.NewMirror(backend, place.Drives)
 	syncer := standby.Keep(file.Changes, mirror.Sync)
-	opts.Stick, opts.BackupBehindSince, opts.RemovableDrives = mirror, syncer.Behind, place.WritableSticks
+	fileSyncer := standby.Keep(file.Changes, data.NewFileMirror(backend, place.Drives).Sync)
+	opts.Stick, opts.RemovableDrives = mirror, place.WritableSticks
+	opts.BackupBehindSince = func() time.Time { return cmp.Or(syncer.Behind(), fileSyncer.Behind()) }
 	backend = mirror.Backend() // other devices also record through the mirror
 	go func() {
 		if folder, _ := backup.Locate(keeper, place.Drives); folder != "" {
@@ -87,7 +91,9 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 		defer prefsMu.Unlock()
 		return p.savePreferences(l, t)
 	}
+	pages := data.NewPageViewer(file.Path())
 	opts.Slides = p.rendererOptions(file.Path())
+	opts.Slides.Pages = pages.Page
 	saveBlockLetters := opts.Slides.SaveBlockLetters
 	opts.Slides.SaveBlockLetters = func(on bool) error {
 		prefsMu.Lock()
@@ -114,15 +120,18 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 	// Wait for a save in progress. The lock is never released, so that no save
 	// starts after the user interface has closed.
 	prefsMu.Lock()
+	pages.Close()
 	if err != nil {
 		syncer.Close()
+		fileSyncer.Close()
 		return tui.Quit, p.reportCrash(file.Path(), err)
 	}
 
 	err = errors.Join(file.InPlace(), backend.Backup("closing"))
-	if since := syncer.Close(); !since.IsZero() {
+	if since := cmp.Or(syncer.Close(), fileSyncer.Close()); !since.IsZero() {
 		err = errors.Join(err, lang.Errorf(fault.ErrAway, text.StandbyBehind, since.Format("15:04")))
 	}
+	attachments.RemoveUnused(file.Path(), time.Now().Add(-24*time.Hour))
 	return next, err
 }
 

@@ -9,7 +9,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
-	"thuky/meeting/paper/polling"
 	"thuky/meeting/paper/prose"
 )
 
@@ -32,7 +31,7 @@ func (w *Writer) writeAwardProposalBody(elections []*meeting.Election) {
 	}
 	w.writeAwardMotions()
 	w.writeSeatsReferredToCouncil()
-	w.WritePhrase("proposal.attached", "danh sách", w.JoinNames(w.awardProposalAttachmentNames()))
+	w.WritePhrase("proposal.attached", "danh sách", w.JoinNames(w.enclosureNames()))
 	w.WritePhrase(w.proposalClosingPhraseKey(), "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
 }
 
@@ -181,30 +180,6 @@ func (w *Writer) higherAwardingAuthority(e *meeting.Election) string {
 		return primeMinister
 	}
 	return ""
-}
-
-// awardProposalAttachmentNames returns the names of the meeting's documents that go with
-// the award proposal.
-func (w *Writer) awardProposalAttachmentNames() []string {
-	attachments := []string{
-		w.Localise(lang.Text{"Danh sách đề nghị khen thưởng", "the list of proposed awards"}),
-		w.Localise(lang.Text{"Biên bản Hội nghị", "the minutes"}),
-	}
-	switch reports := len(polling.CountsWithoutChoices(w.M)); {
-	case reports == 1:
-		attachments = append(attachments, w.Localise(lang.Text{"Biên bản kiểm phiếu", "the tellers' report"}))
-	case reports > 1:
-		attachments = append(attachments,
-			w.Localise(lang.Text{"%s Biên bản kiểm phiếu", "%s tellers' reports"}, w.FormatCount(reports)))
-	}
-	if w.M.ItemAbout(meeting.Scores) != "" && len(w.M.Ranking()) > 0 { // as in the minutes
-		attachments = append(attachments, w.Localise(lang.Text{"Bảng điểm thi đua", "the table of scores"}))
-	}
-	if IsPledgeSigned(w.M) {
-		pledge := lang.Text{"Bản giao ước thi đua năm %s", "the pledge for %s"}
-		attachments = append(attachments, w.Localise(pledge, w.M.Info.YearName(w.M.Info.Year+1)))
-	}
-	return attachments
 }
 
 // proposalSubmitter returns the name of the organisation that submits the award

@@ -8,6 +8,7 @@
 //   - wordreview: the review of a Word file that has come back
 //   - importer: the preview of a member list
 //   - exporter: the export dialogs
+//   - attach: attaching files, and the list of attachments
 //   - home: the start screen
 //   - openfile: choosing and recognising a file, and opening its preview
 //   - earlier: keeping the open meeting up to date with earlier ones

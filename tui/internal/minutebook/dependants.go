@@ -28,6 +28,19 @@ func (l *Library) Dependants(m *meeting.Meeting) (later []*meeting.Meeting, tabl
 	return nil, nil
 }
 
+// Before returns the record of the last meeting in the series of m that was held before it, with any revision
+// that it lacks. It returns nil if there is none.
+func (l *Library) Before(m *meeting.Meeting) *meeting.Meeting {
+	for _, b := range l.Books {
+		for _, other := range b.Meetings {
+			if other.firstEvent == m.Trail()[0].Event.Hash && other.previous != nil {
+				return other.previous.revised()
+			}
+		}
+	}
+	return nil
+}
+
 // Current returns a copy of each record of b, with any revision that it lacks. It counts a forked record once.
 func (b *Book) Current() (records []*meeting.Meeting) {
 	for _, m := range b.Meetings {

@@ -175,7 +175,9 @@ func (s slowResponseWriter) Write(p []byte) (int, error) {
 func TestWebPage_SlowViewerSkipsToLatestPicture(t *testing.T) {
 	t.Parallel()
 	p := newWebPage(pageHTML, "")
-	show := func(n int) { p.broadcast(pageUpdate{Picture: roomview.Picture{Sentence: fmt.Sprint("picture ", n)}}) }
+	show := func(n int) {
+		p.broadcast(pageUpdate{Picture: roomview.Picture{Sentence: fmt.Sprint("picture ", n)}}, encodedPart{})
+	}
 	show(0)
 	s := slowResponseWriter{httptest.NewRecorder(), make(chan struct{}, 9), make(chan string)}
 	go p.serveEvents(s, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody))

@@ -33,8 +33,8 @@ func (p *Projector) pictureOptions(c *ui.Context) []dialog.Option {
 }
 
 // AskWhatPictureIs returns a request that offers the picture at path as the emblem or the
-// background of slides.
-func (p *Projector) AskWhatPictureIs(c *ui.Context, path string) request.Request {
+// background of slides, and then as any of the other answers.
+func (p *Projector) AskWhatPictureIs(c *ui.Context, path string, others ...dialog.Option) request.Request {
 	opts := p.opts.Slides
 	if opts.SaveEmblem == nil {
 		return nil
@@ -44,10 +44,10 @@ func (p *Projector) AskWhatPictureIs(c *ui.Context, path string) request.Request
 		return dialog.Option{Label: c.T(label), Note: c.T(note), Result: change}
 	}
 	question := c.T(text.FileQuestion, name.Normalize(filepath.Base(strings.Trim(path, `'" `))))
-	return ui.OpenDialog{Dialog: dialog.NewPick(question, []dialog.Option{
+	return ui.OpenDialog{Dialog: dialog.NewPick(question, append([]dialog.Option{
 		option(text.PictureEmblem, text.PictureEmblemNote, opts.SaveEmblem),
 		option(text.PictureBackground, text.PictureBackgroundNote, opts.SaveBackground),
-	}, nil)}
+	}, others...), nil)}
 }
 
 // changePictures returns a request that runs change in the background, and then has every

@@ -1,6 +1,7 @@
 package projector
 
 import (
+	"slices"
 	"strconv"
 	"time"
 	"unicode/utf8"
@@ -47,7 +48,7 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 				Result: ui.SetRoomChoice{Choice: pinned},
 			})
 	}
-	opts = append(opts, textOptions(c)...)
+	opts = slices.Concat(opts, textOptions(c), attachmentOptions(c))
 	return dialog.NewPick(name.Capitalise(c.T(text.RoomShow.Label)), opts, nil)
 }
 
@@ -129,6 +130,7 @@ var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Section:     text.SceneText,
 	roomview.Reading:     text.SceneReading,
 	roomview.Directions:  text.SceneActions,
+	roomview.File:        text.SceneFile,
 	roomview.Break:       text.SceneBreak.Label,
 }
 

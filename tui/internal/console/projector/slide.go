@@ -106,7 +106,7 @@ func (p *Projector) Label(f widget.Frame, m *meeting.Meeting) string {
 	shown := choice.VisibleScene(m)
 	name := sceneName(f, m, shown)
 	if shown.IsChosenText() || shown.Kind == roomview.Pledge {
-		page := p.Picture(Context{Meeting: m}).Page
+		page := p.Picture(Context{Meeting: m}).PrintedPage()
 		name = ui.JoinParts(name, widget.FormatPosition(page.Number-1, page.Of))
 	}
 	pinned := choice.Scene.Kind != "" && choice.Scene == shown && choice.WinnersRead == 0 && !choice.Implied

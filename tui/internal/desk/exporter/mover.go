@@ -28,8 +28,8 @@ type EarlierExports interface {
 	FindOutdatedExports(m *meeting.Meeting) error
 }
 
-// A Mover moves outdated exports whenever the open meeting is signed, or what is confidential in it
-// changes. It then does so in the other folders of the meeting's book, as it does after an export. It
+// A Mover moves outdated exports whenever the open meeting is signed, loses an attachment, or what is confidential
+// in it changes. It then does so in the other folders of the meeting's book, as it does after an export. It
 // works in the background, and reports only in the footer, because the secretary may be typing.
 type Mover struct {
 	Shelf *minutebook.Shelf // must be set before the first Follow
@@ -42,6 +42,7 @@ type Mover struct {
 	items       int          // the number of confidential items
 	textSize    int          // the bytes of text in the meeting; 0 if it withholds nothing
 	isSigned    bool
+	attachments []meeting.Attachment
 
 	waiting     []moverJob // at most one for each meeting
 	isRunning   atomic.Bool
@@ -118,7 +119,10 @@ func (v *Mover) tasksAfterChange(m *meeting.Meeting) moverTasks {
 	if len(parts) > 0 {
 		textSize = len(strings.Join(m.Texts(), ""))
 	}
-	hasChanged := !slices.Equal(parts, v.parts) || textSize < v.textSize || isSigned != v.isSigned
+	hasChanged := !slices.Equal(parts, v.parts) || textSize < v.textSize || isSigned != v.isSigned ||
+		slices.ContainsFunc(v.attachments,
+			func(a meeting.Attachment) bool { return !slices.Contains(m.Attachments, a) })
+	v.attachments = m.Attachments
 	v.first, v.head, v.parts, v.items, v.textSize, v.isSigned = first, m.Head().Hash, parts, items, textSize, isSigned
 
 	switch {

@@ -30,14 +30,19 @@ func listFiles(files Files, kind ui.FileKind) []string {
 		return files.RosterFiles()
 	case ui.ReportFile, ui.NotesFile:
 		return files.TextFiles()
-	case ui.PictureFile: // scans are the only pictures that Files lists
-		return slices.DeleteFunc(files.SignedFiles(), func(path string) bool { return !kind.Accepts(path) })
+	case ui.PictureFile:
+		attachable, _ := files.AttachableFiles()
+		return slices.DeleteFunc(attachable, func(path string) bool { return !kind.Accepts(path) })
 	case ui.AgendaFile:
 		documents := files.TextFiles()
 		isListed := func(path string) bool { return slices.Contains(documents, path) }
 		return append(documents, slices.DeleteFunc(files.RosterFiles(), isListed)...)
 	}
-	return slices.Concat(listFiles(files, ui.AgendaFile), files.HandoverFiles(), listFiles(files, ui.PictureFile))
+
+	readable := append(listFiles(files, ui.AgendaFile), files.HandoverFiles()...)
+	others, folders := files.AttachableFiles()
+	others = slices.DeleteFunc(others, func(path string) bool { return slices.Contains(readable, path) })
+	return slices.Concat(readable, others, folders)
 }
 
 // ChooseAgenda returns a request that lets the user choose an agenda, and passes

@@ -26,7 +26,7 @@ func isForOpenMeeting(c Context, kind ui.FileKind) bool {
 	case kind == ui.AgendaFile:
 		return c.Meeting.Phase() == meeting.Planned
 	}
-	return kind == ui.ReportFile || kind == ui.ReturnedFile
+	return kind == ui.ReportFile || kind == ui.ReturnedFile || kind == ui.AttachedFile
 }
 
 // previewFile returns a request that reads the file as r.As and opens its preview. If the
@@ -105,6 +105,8 @@ func previewInMeeting(c Context, r ui.OpenFile) request.Request {
 		return importer.PreviewScores(c.Context, c.Files, r.Path)
 	case ui.AgendaFile:
 		return agendaReader(c, agendaimport.ReplacementOpener(c.Context)).Read(r.Path)
+	case ui.AttachedFile:
+		return c.Attachments.Attach(r.Path)
 	case ui.ReturnedFile:
 		return wordreview.Review(c.Context, c.Files, c.Editor, r.Path)
 	}

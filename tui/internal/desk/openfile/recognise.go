@@ -71,12 +71,16 @@ func findSourceMeeting(files Files, path string, ids []string) string {
 // it may have. review is the result of the answer that it has corrections to the minutes.
 func askWhatFileIs(c Context, path string, review request.Request) request.Request {
 	return request.Await(func() tea.Msg {
+		if _, isFolder := c.Files.FilesIn(path); isFolder {
+			return reply(c, nil, previewLater(ui.OpenFile{As: ui.AttachedFile, Path: path}))
+		}
+
 		list, err := c.Files.Roster(path, "", "") // the reader of the chosen type reports any other error
 		lines, _, _ := c.Files.ReadAgenda(path)
 		likely := guessKind(lines, list)
 		return reply(c, nil, func(c Context) request.Request {
 			if errors.Is(err, roster.ErrPicture) {
-				return c.Projector.AskWhatPictureIs(c.Context, path)
+				return c.Projector.AskWhatPictureIs(c.Context, path, attachmentOption(c, path))
 			}
 			return offerFileTypes(c, path, likely, mayHaveScores(c, list), review)
 		})
@@ -129,6 +133,7 @@ func offerFileTypes(
 		options = append(options,
 			dialog.Option{Label: c.T(text.FileReturned), Note: c.T(text.FileReturnedNote), Result: review})
 	}
+	options = append(options, attachmentOption(c, path))
 
 	fileName := name.Normalize(filepath.Base(strings.Trim(path, `'" `)))
 	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.FileQuestion, fileName), options, nil)}

@@ -19,7 +19,7 @@ var otherTextFields = strings.Fields(`
 	member nature note notice now number offer office official origin outcome page_footer page_header phone place
 	pledge position problems proposal proposal_date proposal_number purpose question reads reason receiver seat
 	signatory source spoiled submitter sum superior symbol text time title topic until value verb was words old
-	new own given total motion meeting_noun deciding_body bracket yes no names
+	new own given total motion meeting_noun deciding_body bracket yes no names document extension portrait
 `)
 
 // Every version of every event has a stored record, so a new field cannot avoid this test.

@@ -143,6 +143,9 @@ func (p *Painter) picture(b Box) *image.RGBA {
 		p.scaled = map[Box]*image.RGBA{}
 	}
 	whole := b.Picture.Bounds()
+	if fitted, ok := b.Picture.(*image.RGBA); ok && whole.Size() == b.bounds().Size() { // it was scaled in advance
+		return &image.RGBA{Pix: fitted.Pix, Stride: fitted.Stride, Rect: b.bounds()}
+	}
 	w, h := float64(whole.Dx()), float64(whole.Dy())
 	scale := max(b.W/w, b.H/h)
 	margin := image.Pt(int((w-b.W/scale)/2), int((h-b.H/scale)/2))

@@ -157,10 +157,18 @@ func (p *Painter) withPictures(part *image.Paletted, d Drawing, palette Palette)
 		}
 		inks.Palette = palette.coloursOverPicture()
 	}
-	add(&inks)
+	if bytes.Count(inks.Pix, []byte{0}) < len(inks.Pix) { // blending is slow, and a page of an attachment has no ink
+		add(&inks)
+	}
 	for _, b := range d.Boxes {
-		if b.Picture != nil {
-			add(p.picture(b))
+		if b.Picture == nil {
+			continue
+		}
+		picture, _ := p.picture(b).SubImage(full.Rect).(*image.RGBA) // it is always of that type
+		if picture.Opaque() {
+			draw.Draw(full, picture.Rect, picture, picture.Rect.Min, draw.Src)
+		} else {
+			add(picture)
 		}
 	}
 	return full

@@ -91,44 +91,53 @@ func (w *Window) scheduleTick() tea.Cmd {
 
 // Update handles feed items, clock ticks and keys.
 func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	cmd := w.handle(msg)
+	if w.opts.Slides.Pages == nil {
+		return w, cmd
+	}
+	f := w.NewFrame(w.lang())
+	return w, tea.Batch(cmd, w.slides.LoadPages(f.WithSize(f.W, max(0, f.H-1)), w.Picture())) // see slideKey.isAlone
+}
+
+func (w *Window) handle(msg tea.Msg) tea.Cmd {
 	if size, ok := msg.(tea.WindowSizeMsg); ok && (size.Width != w.W || size.Height != w.H) {
 		w.hintTicks = hintTime
 	}
 	if cmd, handled := w.HandleTerminalMsg(msg); handled {
-		return w, cmd
+		return cmd
 	}
 	if err := ErrorIn(msg); err != nil {
 		w.err, w.hintTicks = err, hintTime
 	}
 	if cmd, handled := w.slides.Update(msg); handled {
-		return w, cmd
+		return cmd
 	}
 
 	switch msg := msg.(type) {
 	case tickMsg:
 		w.hintTicks = max(0, w.hintTicks-1)
 		terminal.StayAwake()
-		return w, w.scheduleTick()
+		return w.scheduleTick()
 	case roomview.FeedItem:
 		artwork := w.follower.ViewState.ArtworkChosen
 		resend := w.follower.Apply(msg)
 		w.follower.UpdateTimer(&w.pageTimer, w.opts.Now())
 		if artwork != w.follower.ViewState.ArtworkChosen {
-			return w, tea.Batch(w.slides.LoadArtwork(), w.readFeed(resend))
+			return tea.Batch(w.slides.LoadArtwork(), w.readFeed(resend))
 		}
-		return w, w.readFeed(resend)
+		return w.readFeed(resend)
 	case tea.KeyPressMsg:
 		if key := msg.String(); key == "ctrl+c" || key == "ctrl+q" {
-			return w, tea.Quit
+			return tea.Quit
 		}
 		w.hintTicks = hintTime
 		if msg.String() == SwitchKey && w.slides.CanUseRealType(w.NewFrame(w.lang())) {
-			return w, w.slides.SwitchLetters()
+			return w.slides.SwitchLetters()
 		}
 		w.isTesting = !w.isTesting && msg.String() == testSlideKey
-		return w, terminal.Repaint // another program may have written to the terminal
+		return terminal.Repaint // another program may have written to the terminal
 	}
-	return w, nil
+	return nil
 }
 
 func (w *Window) lang() lang.Lang {

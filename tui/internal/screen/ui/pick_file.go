@@ -24,8 +24,9 @@ const (
 	NotesFile
 	ReturnedFile // minutes that a reviewer has corrected
 	HandoverFile
-	PictureFile // the emblem or the background of slides
-	ScoresFile  // a list of members with their scores
+	PictureFile  // the emblem or the background of slides
+	ScoresFile   // a list of members with their scores
+	AttachedFile // any file or folder, which is kept unchanged
 )
 
 var pictureExtensions = []string{".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".heic", ".svg"}

@@ -104,8 +104,9 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	s.Assert(len(m.FormalCorrections) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" &&
 		len(m.Actions) == 1,
 		"the meeting is %+v", m.Info)
-	s.Press("f7", "bản đã ký", "enter", "enter")
-	s.Assert(s.M().SignedCopy.File == "quét.pdf", "the signed minutes were not recorded")
+	s.Find("lưu bản đã ký")
+	s.Press("enter", "enter", "enter")
+	s.Assert(len(s.M().AttachmentsOf(meeting.Owner{Document: "minutes"})) == 1, "the signed minutes were not recorded")
 	m = s.M()
 	s.Press("f8", "ctrl+y")
 	s.WantText(text.HandedOver)

@@ -108,6 +108,7 @@ var textFields = []fieldGroup{
 		"", "It is a date, a number or a code, and not words.",
 		`EventTimeEntered.Time Fact.Due MembershipChanged.Phone MotionLeft.Until NewAction.Due RosterUnit.Phone
 		NameLineAnswered.Names ParagraphsAnswered.No ParagraphsAnswered.Yes
+		File.Extension File.Portrait File.Sum Owner.Document
 		SignedCopyKept.File SignedCopyKept.Sum SplicedEvent.Kind SplicedEvent.Seat TaskGiven.Due`,
 	},
 	{
@@ -115,6 +116,7 @@ var textFields = []fieldGroup{
 		`Change.Field Change.Now Change.Was ConsentPlanned.Motion Draw.Among EntryWording.Was Lot.Drawn
 		RosterUnit.Bracket TextCorrection.Was Verdict.Problems Verdict.Title`,
 	},
+	{"", "It names a file, in a list of its own, and the minutes never print it. Its row is guarded by ID.", `Attachment.Title`},
 	{"", "It is a draft that no document has until it is recorded as an action.", `Ceremony.Directions`},
 }
 

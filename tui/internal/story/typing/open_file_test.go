@@ -87,7 +87,8 @@ func TestOpenFile_IsOnEveryScreen(t *testing.T) {
 	}
 	s.Show(ui.MinutesScreen).Press("ctrl+o").Want(text.OpenFilePick[lang.English])
 	s.Press("list.xlsx", "enter")
-	s.Assert(slices.Equal(s.Listed(), []string{"A list of members", "An agenda"}), "the answers are %q", s.Listed())
+	want := []string{"A list of members", "An agenda", "An attachment"}
+	s.Assert(slices.Equal(s.Listed(), want), "the answers are %q", s.Listed())
 }
 
 func TestOpenFile_PlansMeetingWithAgenda(t *testing.T) {

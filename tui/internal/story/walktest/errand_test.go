@@ -113,7 +113,8 @@ func errands(t *testing.T) []scenario {
 	return slices.Concat(startScreenErrands(), fileErrands(), planningErrands(), peopleErrands(), searchErrands(),
 		consoleErrands(t), minutesErrands(t), correctionErrands(t), motionErrands(), nominationErrands(),
 		countErrands(), editorErrands(t), agendaErrands(), attendanceErrands(), paperErrands(t), exportErrands(t),
-		bookErrands(t), failureErrands(t), setupFieldErrands(t), meetingFieldErrands(), choiceErrands(), extraErrands)
+		bookErrands(t), failureErrands(t), setupFieldErrands(t), meetingFieldErrands(), choiceErrands(),
+		attachmentErrands(), extraErrands)
 }
 
 // extraErrands holds the errands of the optional features, whose files may be deleted; see package extras.

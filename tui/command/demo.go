@@ -57,7 +57,8 @@ func (p *program) demoCommand() *cobra.Command {
 	c.Flags().BoolVar(&flags.again, "again", false,
 		p.translate(lang.Text{"làm lại từ đầu", "restart the demo"}))
 	c.Flags().BoolVar(&flags.nominations, "nominations", false, p.translate(lang.Text{
-		"làm lại từ phần đề cử (mặc định: hội nghị năm 2020)", "restart at the nominations (default: the conference)",
+		"làm lại từ phần đề cử, có hướng dẫn (mặc định: hội nghị năm 2020)",
+		"restart at the nominations, with tips (default: the conference)",
 	}))
 	return c
 }
@@ -118,6 +119,7 @@ func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.L
 	if d.kind != "" || d.nominations {
 		kinds, opts.MeetingID = []string{d.kind}, string(demo.Of(d.kind, l))
 	}
+	opts.StartsTour = d.startsTour(demo.Of(d.kind, l))
 	for _, kind := range kinds {
 		record := demo.Of(kind, l)
 		if err := d.importDemo(keeper, record); err != nil {
@@ -128,12 +130,20 @@ func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.L
 	return opts, nil
 }
 
+// startsTour reports whether the flags begin the tour of record.
+func (d demoOptions) startsTour(record demo.Record) bool {
+	return d.nominations && !d.finished && record != demo.Club
+}
+
 // importDemo saves record in the database. It replaces an existing copy only if
 // a flag says where the demo should start.
 func (d demoOptions) importDemo(keeper data.Keeper, record demo.Record) error {
 	events, err := d.startingEvents(record)
 	if err == nil {
 		events, err = record.AddSampleContentToDemo(events)
+	}
+	if err == nil && d.startsTour(record) {
+		events, err = withSampleSlides(keeper, record, events)
 	}
 	if err != nil {
 		return err

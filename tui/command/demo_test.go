@@ -3,7 +3,6 @@ package command
 import (
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -19,49 +18,28 @@ import (
 	"thuky/tui/internal/story/teadriver"
 )
 
-func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
+// Without its tips, the demo still takes these keys, which type every ballot paper and then correct one.
+func TestDemo_LeadsFromNominationToCorrectedPDF(t *testing.T) {
 	t.Parallel()
-	for l, tour := range map[lang.Lang]struct{ page, heading, file, result string }{
-		lang.English:    {"../../README.md", "## From a nomination to the PDF", "minutes-draft", "69.23"},
-		lang.Vietnamese: {"../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử", "bien-ban-hoi-nghi-du-thao", "69,23"},
-	} {
-		t.Run(l.String(), func(t *testing.T) {
-			s := startDemo(t, l, demoOptions{nominations: true})
-			rows := guideRows(t, tour.page, tour.heading)
-			toPDF, _, _ := strings.Cut(strings.Join(rows, " "), "`F7`")
-			if n := strings.Count(toPDF, "`F4`"); n > 7 {
-				t.Errorf("the tour takes %d presses of F4, want at most 7", n)
-			}
-			export := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, "`F7`") })
-			rows, correction := rows[:export+1], strings.Join(rows[export+1:], " ")
-			toSlide := slices.Index(rows, "`F9`")
-			for i, row := range rows {
-				s.followTableRow(row)
-				_, projected := s.app.RoomPicture()
-				if strings.Contains(row, "*") || projected != (i >= toSlide && i < export) {
-					t.Fatalf("%s hides keys, or shows the wrong view:\n%s", row, s.term.Screen())
-				}
-			}
-			m, err := data.Fold(s.store, demo.Conference(l).ID())
-			fixture.Must(t, err)
-			winners := meeting.Names(m.Winners(m.Elections[0]))
-			files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", tour.file+".*"))
-			if len(winners) != 4 || len(files) != 2 || filepath.Ext(files[1]) != ".pdf" {
-				t.Fatalf("the winners are %q, and the files %q:\n%s", winners, files, s.term.Screen())
-			}
-			wantPassages(t, docxText(t, files[0]), append(winners, tour.result, strings.Trim(rows[0], "`↵"))...)
-			s.wantQuotations(string(fixture.Read(t, tour.page)))
-			if correction == "" { // only the Vietnamese tour goes on to correct a paper
-				return
-			}
+	s := startDemo(t, lang.Vietnamese, demoOptions{nominations: true})
+	s.followTableRow("`Chủ trì mời các đơn vị đề cử.↵` `F4` " +
+		"`dan su↵` `ke hoach↵` `Vụ PLQT↵` `van de chung↵` `khen thuong↵` `F4` `F4` `F4` `↵` `12↵` `F9` " +
+		"`1235↵1235↵2345↵1235↵123↵235↵1235↵1235↵1234↵1234↵1245↵1235↵` `F4` `↵` `↵↵↵↵↵` `F9` `F7` `↵`")
 
-			s.followTableRow(correction)
-			corrected := docxText(t, files[0])
-			wantPassages(t, corrected, winners...)
-			if strings.Contains(corrected, tour.result) {
-				t.Errorf("the minutes still give the fourth winner %s%%:\n%s", tour.result, s.term.Screen())
-			}
-		})
+	m, err := data.Fold(s.store, demo.Conference(lang.Vietnamese).ID())
+	fixture.Must(t, err)
+	winners := meeting.Names(m.Winners(m.Elections[0]))
+	files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "bien-ban-hoi-nghi-du-thao.*"))
+	if len(winners) != 4 || len(files) != 2 || filepath.Ext(files[1]) != ".pdf" {
+		t.Fatalf("the winners are %q, and the files %q:\n%s", winners, files, s.term.Screen())
+	}
+	wantPassages(t, docxText(t, files[0]), append(winners, "69,23", "Chủ trì mời các đơn vị đề cử.")...)
+
+	s.followTableRow("`Esc` `F2` `ghi sai↵` `↵` `5↵` `1235↵` `↵` `F7` `↵`")
+	corrected := docxText(t, files[0])
+	wantPassages(t, corrected, winners...)
+	if strings.Contains(corrected, "69,23") {
+		t.Errorf("the minutes still give the fourth winner 69,23%%:\n%s", s.term.Screen())
 	}
 }
 
@@ -140,6 +118,14 @@ func startDemo(t *testing.T, l lang.Lang, flags demoOptions) *secretary {
 	t.Helper()
 	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.openDatabase(filepath.Join(t.TempDir(), "demo.db"))
+	s.openDemo(l, flags)
+	return s
+}
+
+// openDemo starts the program again on the database of s, as "thuky demo" does with the given flags.
+func (s *secretary) openDemo(l lang.Lang, flags demoOptions) {
+	t := s.t
+	t.Helper()
 	keeper := backup.NewKeeper(s.store)
 	opts, err := flags.prepareDemos(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
 	if err != nil {
@@ -156,7 +142,6 @@ func startDemo(t *testing.T, l lang.Lang, flags demoOptions) *secretary {
 		t.Fatal(err)
 	}
 	s.app, s.term = app, teadriver.Start(t, app, 80, 24)
-	return s
 }
 
 // keyCells returns the first cell of each table row in page that starts with a

@@ -16,6 +16,7 @@
 //   - checklist: preparing a formal meeting
 //   - editorpane: the minutes editor on the agenda and minutes screens
 //   - projector: the current slide, and the screen that shows it
+//   - tour: the tips that lead a newcomer through the demo
 //   - spellcheck: the word lists and the check of spelling
 //
 // None of them may import the application (tui) or its ledger.

@@ -68,6 +68,10 @@ func (a *Asker) Handle(c *Context, msg tea.Msg) (_ request.Request, used bool) {
 	}
 
 	box := c.Dialogs.Traits().NameBox
+	if pressed == "ctrl+z" && last != "" && box.List == meeting.TellerList { // its field has nothing to undo
+		c.Dialogs.Close(top)
+		return request.Batch{request.ForwardKey{Key: key}, ui.OpenDialog{Dialog: top}}, true
+	}
 	if box.List == "" || !endsLine(pressed) {
 		return nil, false
 	}

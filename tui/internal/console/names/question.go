@@ -90,22 +90,25 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 		q.Note = c.T(text.NameIsStray)
 	}
 
+	if all, exists := readingOfAll(c.Context, l, r.Parts); exists {
+		r.Rows, r.Guess = slices.Insert(r.Rows, 0, all), all.Label
+	} else if r.Parts != nil {
+		r.Guess = ""
+	}
+
 	for _, o := range r.Rows {
 		// Later, the secretary may answer without looking, and a remark must not reach the ballot paper.
 		isGuess := o.Label == r.Guess && !l.IsStray && (q.IsJustTyped || l.IsOnlyNames)
-		if later, ok := o.Result.(ui.WithContext); ok && !o.Chosen {
-			o.Result = later(c.Context)
+		record, isRecord := recordOf(c.Context, o)
+		switch {
+		case o.Chosen && r.IsOneName:
+			o.Label, o.PublicLabel, o.Result = c.T(text.NameIsListed, cmp.Or(o.PublicLabel, o.Label)), "", q.Delete
+		case !isRecord:
+			continue
+		default: // the paragraph stays if the answer has only one of its people
+			o.Result = a.answer(l, r.Parts == nil || o.IsNewName || o.Label == r.Guess, record, next)
 		}
 
-		_, isRecord := o.Result.(ui.Record)
-		switch {
-		case o.Chosen:
-			o.Label, o.PublicLabel, o.Result = c.T(text.NameIsListed, cmp.Or(o.PublicLabel, o.Label)), "", q.Delete
-		case o.DisabledReason != "" || !isRecord:
-			continue
-		default:
-			o.Result = a.answer(l, true, o.Result, next)
-		}
 		q.Names = append(q.Names, o)
 		if isGuess {
 			q.Guess = o.Label
@@ -114,6 +117,48 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 
 	a.question, a.asked, a.wantsDetails = q, l, false
 	return ui.OpenDialog{Dialog: q}
+}
+
+// recordOf returns the record that choosing o would save, and reports whether there is one.
+func recordOf(c *ui.Context, o dialog.Option) (_ ui.Record, exists bool) {
+	if o.Chosen || o.DisabledReason != "" {
+		return ui.Record{}, false
+	}
+	if later, ok := o.Result.(ui.WithContext); ok {
+		o.Result = later(c)
+	}
+	record, exists := o.Result.(ui.Record)
+	return record, exists
+}
+
+// readingOfAll returns the reading of l that records the guess for each of parts, its names. It reports false
+// if one has no guess, or if the meeting would refuse them together.
+func readingOfAll(c *ui.Context, l meeting.NameLine, parts []string) (all dialog.Option, exists bool) {
+	var labels, public []string
+	var bodies []meeting.Body
+	for _, part := range parts {
+		l.Text = part
+		r := read(c, l)
+		at := slices.IndexFunc(r.Rows, func(o dialog.Option) bool { return o.Label == r.Guess })
+		if at < 0 {
+			return all, false
+		}
+		record, isRecord := recordOf(c, r.Rows[at])
+		if !isRecord {
+			return all, false
+		}
+
+		labels, public = append(labels, r.Guess), append(public, cmp.Or(r.Rows[at].PublicLabel, r.Guess))
+		bodies, l.At = append(bodies, record.Bodies...), l.At+1
+	}
+	if bodies == nil {
+		return all, false
+	}
+
+	all.Label, all.PublicLabel = strings.Join(labels, " + "), strings.Join(public, " + ")
+	all.Result = ui.RecordOf(bodies...)
+	_, err := c.Preview(bodies...)
+	return all, err == nil
 }
 
 // read returns the names that l may be.
@@ -210,9 +255,9 @@ func (a *Asker) answer(l meeting.NameLine, isTaken bool, names, next request.Req
 
 		isJoint := func(b meeting.Body) bool { return b == meeting.Body(meeting.EventsJoined{}) }
 		bodies := append([]meeting.Body{answered}, slices.DeleteFunc(slices.Clone(r.Bodies), isJoint)...)
-		if move := moveIntoPlace(c.Meeting, l, added); move != nil {
-			if _, err := c.Preview(append(slices.Clip(bodies), move)...); err == nil { // a speech may have been made
-				bodies = append(bodies, move)
+		if moves := movesIntoPlace(c.Meeting, l, added); moves != nil {
+			if _, err := c.Preview(slices.Concat(bodies, moves)...); err == nil { // a speech may have been made
+				bodies = append(bodies, moves...)
 			}
 		}
 
@@ -235,21 +280,26 @@ func addedBy(bodies []meeting.Body) (ids []meeting.ID) {
 	return ids
 }
 
-// moveIntoPlace returns the payload that moves added, the new entries for l, to the place of l in its list. It
+// movesIntoPlace returns the payloads that move added, the new entries for l, to the place of l in its list. It
 // returns nil if they belong at the end.
-func moveIntoPlace(m *meeting.Meeting, l meeting.NameLine, added []meeting.ID) meeting.Body {
+func movesIntoPlace(m *meeting.Meeting, l meeting.NameLine, added []meeting.ID) []meeting.Body {
 	entries := m.NamesIn(l.List)
-	switch {
-	case len(added) == 0 || l.At >= len(entries):
+	if len(added) == 0 || l.At >= len(entries) {
 		return nil
-	case l.List == meeting.TellerList:
-		return meeting.OfficerMoved{Officer: added[0], Before: entries[l.At]}
-	case l.List == meeting.SpeakerList:
-		return meeting.SpeechMoved{Speech: added[0], Before: entries[l.At]}
-	case l.List == meeting.GuestList:
-		return meeting.GuestMoved{Guest: added[0], Before: entries[l.At]}
 	}
-	return meeting.NomineesOrdered{Election: meeting.ID(l.List), Nominees: slices.Insert(entries, l.At, added...)}
+	if e := m.Election(meeting.ID(l.List)); e != nil {
+		return []meeting.Body{meeting.NomineesOrdered{Election: e.ID, Nominees: slices.Insert(entries, l.At, added...)}}
+	}
+
+	return slice.Map(added, func(id meeting.ID) meeting.Body {
+		switch l.List {
+		case meeting.TellerList:
+			return meeting.OfficerMoved{Officer: id, Before: entries[l.At]}
+		case meeting.SpeakerList:
+			return meeting.SpeechMoved{Speech: id, Before: entries[l.At]}
+		}
+		return meeting.GuestMoved{Guest: id, Before: entries[l.At]}
+	})
 }
 
 // returnToBox returns the request that brings any open box up to date, once names have been recorded for l.

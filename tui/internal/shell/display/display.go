@@ -53,6 +53,8 @@ type Facts struct {
 	IsAskingForRow    bool // see [keyhelp.Context]
 
 	// These are needed only in an open meeting.
+	Tips        []string // of the demo's tour
+	HidesUndo   bool     // the secretary has yet to do anything in the demo
 	Line        typing.View
 	Connected   string // lists the assistants
 	RoomContext projector.Context

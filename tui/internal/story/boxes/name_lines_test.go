@@ -297,3 +297,37 @@ func TestNameLines_MouseAnswersAndSkipsMarkedRows(t *testing.T) {
 	storytest.ClickText(s.Press("shift+f4"), "A remark")
 	s.Assert(len(s.M().NameLines()) == 0, "the button does not answer")
 }
+
+func TestNameLines_AreMarkedAfterNominationsReopen(t *testing.T) {
+	t.Parallel()
+	h := newSitting(t, "club", lang.Text{"", "Election of 2 committee members"})
+	s := typeLines(h.open().Press("f4"), "flora").Press("f4", "f4", "enter")
+	s.Show(ui.NominationsScreen).Choose(text.NominationsReopen)
+	wantNominees(typeLines(s.Press("esc").Show(ui.NominationsScreen), "Tandy").Press("down", "enter"),
+		"@Flora Wren + @Peter Tandy")
+}
+
+func TestNameLines_LineOfSeveralPeopleLosesNobody(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atHeadTeller(t), "ông Bảo, chị Hà", "Vũ Thị Mít").Press("f4", "ctrl+y")
+	wantRoles(s, "Trần Quốc Bảo", "Phạm Thu Hà, Vũ Thị Mít")
+	wantTypedLines(s)
+
+	s = typeLines(atSpeakers(t, "club"), "Flora and Tandy").Press("ctrl+y", "down", "enter")
+	s.Assert(speakers(s) == "Flora Wren", "the speakers are %q", speakers(s))
+	wantTypedLines(s, "Flora and Tandy")
+}
+
+func TestNameLines_GuessDropsNoWords(t *testing.T) {
+	t.Parallel()
+	const sponsored, remark = "Cllr Reed proposed Cllr Lake", "Bảo đề nghị sửa mái trước tháng 5"
+	wantTypedLines(typeLines(atNomineePicker(t, "club"), "Edwin Lake", sponsored).Press("ctrl+y"), sponsored)
+	wantTypedLines(typeLines(atSpeakers(t, "school"), remark).Press("ctrl+y"), remark)
+}
+
+func TestNameLines_UndoWorksInTellersForm(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atHeadTeller(t), "ông Bảo").Press("delete", "ctrl+z")
+	wantTypedLines(s, "ông Bảo")
+	wantRoles(typeLines(s.Press("f4", "ctrl+y"), "Vũ Thị Mít"), "Trần Quốc Bảo", "Vũ Thị Mít")
+}

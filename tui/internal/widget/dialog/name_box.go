@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/text"
@@ -71,6 +72,9 @@ type NameReadings struct {
 	Prompt string   // see [Reading.Prompt]
 	// IsOnlyNames is true if the line seems to hold nothing else.
 	IsOnlyNames bool
+	IsOneName   bool // all of the line fits a listed name
+	// Parts holds each name of a line that lists several, unless the picker reads such lists itself.
+	Parts []string
 }
 
 // ReadNames returns the readings of typed. It leaves the filter text of p undefined.
@@ -79,7 +83,9 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	r.Prompt = p.reading.Prompt
 	r.IsOnlyNames = p.findsListed() || p.names.question != noQuestion || p.reading.IsAttempt ||
 		p.names.directory.IsOnlyNames(typed)
-	if m := p.names.directory.Find(typed); fitsAfterTitle(m) {
+	m := p.names.directory.Find(typed)
+	r.IsOneName, r.Parts = m.Fit != who.None || p.findsListed(), p.namesListedIn(typed)
+	if fitsAfterTitle(m) {
 		r.Guess = cmp.Or(m.Only(who.Possible), &who.Entry{}).Name
 	} else if len(p.shown) > 0 && !p.mustChoose() {
 		if !p.enterChooses() || p.isInDoubt() {
@@ -91,13 +97,26 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	if p.typedRow < 0 {
 		p.offerLast(typed)
 	}
-	rows := p.readingRows(f, typed)
+	rows, isQuoted := p.readingRows(f, typed), p.reading.Choices == nil
 	r.Rows = slices.DeleteFunc(slices.Clone(rows), func(o Option) bool { return o.IsNewName })
 	if len(r.Rows) == 0 {
 		r.Rows = p.rowsForWordsOf(f, typed)
+		if isQuoted && r.Rows != nil && !r.IsOnlyNames { // "Bảo đề nghị sửa mái" is hardly a new name
+			r.Guess = ""
+		}
 	}
 	r.Rows = append(r.Rows, slices.DeleteFunc(rows, func(o Option) bool { return !o.IsNewName })...)
 	return r
+}
+
+// namesListedIn returns the names in typed if it is a list of them that p cannot read. Otherwise it returns nil.
+func (p *Pick) namesListedIn(typed string) (names []string) {
+	parts := p.names.directory.Split(typed)
+	_, post := who.CutPost(typed)
+	if len(parts) < 2 || post != "" || p.reading.Choices != nil || !p.names.directory.IsOnlyNames(typed) {
+		return nil
+	}
+	return slice.Map(parts, func(m who.Match) string { return strings.TrimSpace(typed[m.Start:m.End]) })
 }
 
 // readingRows returns the first listed rows of p, and those for its filter text. typed gives their further facts.

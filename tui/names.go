@@ -19,7 +19,7 @@ import (
 
 func (a *App) namesContext(c *ui.Context) *names.Context {
 	return &names.Context{
-		Context: c, Dialogs: &a.dialogs, IsPrompted: a.nextStep.HasOpened(a.dialogs.Top()),
+		Context: c, Dialogs: &a.dialogs,
 		IsRetracing: a.path.isRetracing, Exposure: a.exposureOf,
 		Place: func() (meeting.SectionID, bool, error) {
 			return a.screens.SectionForTyping(c), a.screens.SpeechForTyping(c) != nil, a.screens.CheckMinutesWritable(c)

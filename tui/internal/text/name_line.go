@@ -27,9 +27,10 @@ var (
 	NameTypedFirst = lang.Text{"dòng gõ đầu tiên", "the line typed first"}
 	NameTypedAfter = lang.Text{"dòng gõ sau %s", "the line typed after %s"}
 
-	NameIsMinuted  = lang.Text{"Đã ghi vào biên bản. Có thể trả lời sau.", "It is minuted. You can answer later."}
-	NameMustAnswer = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you continue."}
-	NameIsStray    = lang.Text{
+	NameMayBeMisspelt = lang.Text{"Có phải %s?", "Did you mean %s?"}
+	NameIsMinuted     = lang.Text{"Đã ghi vào biên bản. Có thể trả lời sau.", "It is minuted. You can answer later."}
+	NameMustAnswer    = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you continue."}
+	NameIsStray       = lang.Text{
 		"Dòng này gõ khi còn câu hỏi chưa trả lời, nên có thể dành cho ô khác.",
 		"You typed this past a question, so it may be meant for another box.",
 	}

@@ -93,8 +93,10 @@ func (e *Editor) WithEditUndoableLikeTyping(c *ui.Context, saveRequest ui.Record
 	awaitsText := e.editing && current.Section == saveRequest.TypedIn && e.buffer.TypedParagraphAtCursor() == ""
 	reload := func(c *ui.Context) request.Request {
 		e.reloadMinutes(&c.Snapshot)
-		if awaitsText { // otherwise the cursor's blank line stays above the new text
+		if awaitsText || !e.editing { // otherwise the next line would go above the new text
 			e.buffer.GoToSection(saveRequest.TypedIn)
+		}
+		if awaitsText {
 			e.buffer.StartNewLineIfAtSentenceEnd()
 		}
 		return nil

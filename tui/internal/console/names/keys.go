@@ -10,6 +10,7 @@ import (
 	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/line"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -22,8 +23,7 @@ const Key = "shift+f4"
 // A Context describes the application to an [Asker].
 type Context struct {
 	*ui.Context
-	Dialogs    *dialog.Stack
-	IsPrompted bool // F4 has opened the top dialog
+	Dialogs *dialog.Stack
 	// IsRetracing is true while a restart repeats keys, whose paragraphs were written the first time.
 	IsRetracing bool
 	// Place returns the section that takes typed text, and whether a speech's note takes it instead. It
@@ -75,7 +75,7 @@ func (a *Asker) Handle(c *Context, msg tea.Msg) (_ request.Request, used bool) {
 	if box.List == "" || !endsLine(pressed) {
 		return nil, false
 	}
-	typed, reads := dialog.LineOf(top, c.IsPrompted)
+	typed, reads := dialog.LineOf(top, true)
 	switch {
 	case !reads:
 		return nil, false
@@ -127,6 +127,7 @@ func (a *Asker) endLine(c *Context, box meeting.NameBox, typed dialog.Line, key 
 	section, isInSpeech, err := c.Place()
 	a.isStraying = a.isStraying && len(c.NameLines()) > 0
 	isSure := key == dialog.YesKey || dialog.IsSureName(top, typed, key != "tab")
+	isSure = isSure && (box.List != meeting.GuestList || !attendance.IsTitledLikeMember(c.Meeting, typed.Text))
 	if err != nil || !mayBeName(typed) || (isSure && !a.isStraying) {
 		return nil, false
 	}

@@ -64,7 +64,7 @@ func (a *Asker) askAboutNew(c *Context, key meeting.EntryKey, wantsDetails bool)
 // AskAgain returns the request that reopens the question after a restart, if its line was the last thing typed.
 // Otherwise it returns nil.
 func (a *Asker) AskAgain(c *Context) request.Request {
-	typed, _ := dialog.LineOf(c.Dialogs.Top(), c.IsPrompted)
+	typed, _ := dialog.LineOf(c.Dialogs.Top(), true)
 	for _, l := range c.NameLines() {
 		isLast := c.Meeting.WordingHistory(l.Key)[0].Event.Seq == c.Meeting.Head().Seq
 		if isLast && typed.Text == "" && l.List == c.Dialogs.Traits().NameBox.List {
@@ -171,9 +171,7 @@ func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
 	case l.List == meeting.TellerList:
 		picker = attendance.TellerPicker(c, isHead(l), l.Text)
 	case l.List == meeting.GuestList:
-		picker = attendance.GuestPicker(c, slice.Map(c.Meeting.Guests, func(g meeting.Guest) dialog.Option {
-			return dialog.Option{Label: g.Person.String(), Chosen: true}
-		}))
+		return attendance.ReadGuests(c, l.Text)
 	case l.Leads && c.Meeting.RunningItem() != nil:
 		picker = speakers.AddressPicker(c, c.Meeting.RunningItem())
 	default:

@@ -61,7 +61,7 @@ func IsSureName(d Dialog, l Line, isEnter bool) bool {
 
 // fitsAfterTitle reports whether m is a title and a part of a listed name, as "bà Tuyết" and "Mr Pike" are.
 func fitsAfterTitle(m who.Match) bool {
-	mayFit := m.Fit == who.Possible || m.Fit == who.Likely
+	mayFit := who.Related <= m.Fit && m.Fit <= who.Likely
 	return mayFit && m.HasTitle && !m.IsWhole && m.Entries[0].IsInMeeting
 }
 
@@ -85,7 +85,7 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 		p.names.directory.IsOnlyNames(typed)
 	m := p.names.directory.Find(typed)
 	r.IsOneName, r.Parts = m.Fit != who.None || p.findsListed(), p.namesListedIn(typed)
-	if fitsAfterTitle(m) {
+	if fitsAfterTitle(m) && m.Fit != who.Related {
 		r.Guess = cmp.Or(m.Only(who.Possible), &who.Entry{}).Name
 	} else if len(p.shown) > 0 && !p.mustChoose() {
 		if !p.enterChooses() || p.isInDoubt() {
@@ -99,6 +99,12 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	}
 	rows, isQuoted := p.readingRows(f, typed), p.reading.Choices == nil
 	r.Rows = slices.DeleteFunc(slices.Clone(rows), func(o Option) bool { return o.IsNewName })
+	if m.Fit == who.Similar && len(r.Rows) == 1 {
+		r.Prompt = f.T(text.NameMayBeMisspelt, r.Rows[0].Label)
+	}
+	if len(r.Rows) == 0 {
+		r.Rows = p.withRowsOf(f, nil, slices.Concat(m.Entries, m.Holders), typed)
+	}
 	if len(r.Rows) == 0 {
 		r.Rows = p.rowsForWordsOf(f, typed)
 		if isQuoted && r.Rows != nil && !r.IsOnlyNames { // "Bảo đề nghị sửa mái" is hardly a new name
@@ -140,22 +146,25 @@ func (p *Pick) readingRows(f widget.Frame, typed string) (rows []Option) {
 
 // rowsForWordsOf returns the rows of the people whom single words of typed name, as in "Lộc làm trưởng ban".
 func (p *Pick) rowsForWordsOf(f widget.Frame, typed string) (rows []Option) {
-	const mostNamesakes = 4
 	for word := range strings.FieldsSeq(typed) {
 		word = strings.Trim(word, ",;:()")
 		if !name.IsCapitalised(word) || !line.HasWord(word) {
 			continue
 		}
-		m := p.names.directory.FindWords(word)
-		if m.Fit < who.Sure || m.Entries[0].IsOrganisation {
-			continue
+		if m := p.names.directory.FindWords(word); m.Fit >= who.Sure && !m.Entries[0].IsOrganisation {
+			rows = p.withRowsOf(f, rows, m.Entries, typed)
 		}
+	}
+	return rows
+}
 
-		for _, e := range m.Entries[:min(len(m.Entries), mostNamesakes)] {
-			if !slices.ContainsFunc(rows, func(o Option) bool { return o.Label == e.Name }) {
-				SetLine(p, e.Name)
-				rows = append(rows, p.readingRows(f, typed)[0])
-			}
+// withRowsOf returns rows with a row for each of the first few namesakes. typed gives their further facts.
+func (p *Pick) withRowsOf(f widget.Frame, rows []Option, namesakes []*who.Entry, typed string) []Option {
+	const mostNamesakes = 4
+	for _, e := range namesakes[:min(len(namesakes), mostNamesakes)] {
+		if !slices.ContainsFunc(rows, func(o Option) bool { return o.Label == e.Name }) {
+			SetLine(p, e.Name)
+			rows = append(rows, p.readingRows(f, typed)[0])
 		}
 	}
 	return rows

@@ -1,0 +1,84 @@
+package boxes_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestNameLines_RelativesTitleIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Mrs Frost", "Mrs Marsh").Press("ctrl+y")
+	wantNominees(settle(s, map[string]string{"Mrs Frost": "Diana Frost"}), "@Diana Frost + Mrs Marsh")
+}
+
+func TestNameLines_OfficeOffersItsHolder(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "secretary", "flora")
+	wantNominees(settle(s, map[string]string{"secretary": "Ben"}), "@Ben Holt + @Flora Wren")
+}
+
+func TestNameLines_MisspellingNamesTheMember(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Flora Wrn")
+	s.Want("Did you mean Flora Wren?")
+	wantNominees(s.Press("down", "enter"), "@Flora Wren")
+}
+
+func TestNameLines_GuestMayShareMembersName(t *testing.T) {
+	t.Parallel()
+	for list, typed := range map[string]string{"club": "Mr Pike", "school": "anh Bảo"} {
+		s := typeLines(atGuests(t, list), typed).Press("ctrl+y")
+		s.Assert(guests(s) == "", "Ctrl+Y has added %q", guests(s))
+		s.Press("down", "enter")
+		s.Assert(strings.EqualFold(guests(s), typed), "the guests are %q", guests(s))
+		wantTypedLines(s)
+	}
+}
+
+func TestNameLines_TellersFormFromMenuAsksToo(t *testing.T) {
+	t.Parallel()
+	s := newSitting(t, "club", electionItem).open()
+	typeLines(s.Press("f2"), "add head teller", "Mr Pike")
+	wantRoles(settle(s, map[string]string{"Mr Pike": "Gus Pike"}), "Gus Pike", "")
+}
+
+func TestNameLines_LaterTextGoesBelow(t *testing.T) {
+	t.Parallel()
+	const before, question, reply = "The roof leaks.", "Flora asked about the cost", "The chair said £500."
+	s := typeLines(newSitting(t, "club", debateItem).open(), before)
+	typeLines(s.Press("f2"), "add speaker", question, reply)
+	wantTypedLines(typeLines(s, "That was enough."), before, question, reply, "That was enough.")
+}
+
+func TestNameLines_FirstNomineeStaysAboveRemark(t *testing.T) {
+	t.Parallel()
+	const sentence = "The chair asked for more names."
+	nominate := func(first, second string) *story.Story {
+		return typeLines(atNomineePicker(t, "club"), first, second, sentence, "diana", "cyril")
+	}
+	late := settle(nominate("Tandy", "Mr Pike"), map[string]string{"Tandy": "June Tandy", "Mr Pike": "Gus Pike"})
+	atOnce := nominate("June Tandy", "Gus Pike")
+	if got, want := printedMinutes(late.Press("f4")), printedMinutes(atOnce.Press("f4")); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestNameLines_MirroredStripNamesKeyForNewName(t *testing.T) {
+	t.Parallel()
+	s := typeLines(mirroredNominees(t, "club"), "una de Voss")
+	s.Want("Ctrl+Y")
+	s.WantNot("Voss")
+}
+
+func TestNameLines_AnswerOutlastsClearedRehearsal(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Tandy").Press("down", "enter", "f4")
+	s.Show(ui.AgendaScreen).Choose(text.ClearRehearsal).Press("ctrl+y")
+	s.Assert(s.M().Phase() != meeting.Running && !slices.Contains(typedLines(s), "Tandy"), "it has not been cleared")
+}

@@ -376,28 +376,62 @@ func TestMoveOutdatedExports_MovesPackWhole(t *testing.T) {
 	}
 }
 
-func TestMoveOutdatedBookExports_MovesPackWithLastMinutes(t *testing.T) {
-	t.Parallel()
-	be, last := withMeeting(t, demo.Club.Planned)
-	for _, b := range []meeting.Body{
-		meeting.ItemBegun{Item: last.Items[3].ID},
-		meeting.DecisionMade{ID: "d1", Text: "Find the float"},
-		meeting.Closed{Draft: true},
-	} {
+// startNextMeeting records bodies in the demo, closes it, and creates the meeting "next". It returns the demo.
+func startNextMeeting(t *testing.T, be Backend, bodies ...meeting.Body) (last *meeting.Meeting) {
+	t.Helper()
+	for _, b := range append(bodies, meeting.Closed{Draft: true}) {
 		appendTo(t, be, demo.ID, b)
 	}
+
 	last = folded(t, be, demo.ID)
 	bodies, err := fixture.NextMeeting(last, be.NewID)
 	must(t, err)
 	events, err := meeting.Begin(bodies, time.Now(), meeting.SecretarySeat)
 	must(t, errors.Join(err, be.Import("next", events)))
+	return last
+}
+
+func noBook() ([]*meeting.Meeting, []paper.Document) { return nil, nil }
+
+func TestMoveOutdatedBookExports_MovesPackWhenLastMinutesLoseText(t *testing.T) {
+	t.Parallel()
+	be, last := withMeeting(t, demo.Club.Planned)
+	public, secret := last.Items[3].ID, last.Items[4].ID
+	write := func(item meeting.ID, line string) meeting.MinutesEdited {
+		key := meeting.TypedTextKey("in-" + item)
+		return meeting.MinutesEdited{
+			Entries: []meeting.EntryEdit{{Key: key, Lines: []string{line}}},
+			Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
+		}
+	}
+	last = startNextMeeting(t, be, meeting.ConfidentialitySet{Item: secret, Confidential: true},
+		meeting.ItemBegun{Item: public}, write(public, "The roof leaks. Quillon is ill."), write(secret, "Staff."))
+	exportBundle(t, be, "next", last, paper.PackKind)
+
+	wantPublicAfter := func(edit meeting.MinutesEdited, want int) {
+		t.Helper()
+		edit.Orders = nil
+		appendTo(t, be, demo.ID, edit)
+		_, warning := be.MoveOutdatedBookExports(folded(t, be, demo.ID), noBook)
+		if got := publicFiles(t, be, "next"); len(got) != want || warning != nil {
+			t.Fatalf("the public files are %q, want %d: %v", got, want, warning)
+		}
+	}
+	wantPublicAfter(write(secret, "Staff. Quillon is ill."), 1)
+	wantPublicAfter(write(public, "The roof leaks."), 0)
+}
+
+func TestMoveOutdatedBookExports_MovesPackWithLastMinutes(t *testing.T) {
+	t.Parallel()
+	be, last := withMeeting(t, demo.Club.Planned)
+	last = startNextMeeting(t, be,
+		meeting.ItemBegun{Item: last.Items[3].ID}, meeting.DecisionMade{ID: "d1", Text: "Find the float"})
 
 	pack := exportBundle(t, be, "next", last, paper.PackKind)[0]
 	if !strings.Contains(strings.Join(pagesOf(t, pack), " "), "Find the float") {
 		t.Fatal("the pack lacks the last minutes")
 	}
 
-	noBook := func() ([]*meeting.Meeting, []paper.Document) { return nil, nil }
 	for _, want := range []int{1, 0} {
 		_, warning := be.MoveOutdatedBookExports(folded(t, be, demo.ID), noBook)
 		_, ownWarning := be.MoveOutdatedExports(folded(t, be, "next")) // it must not bring the pack back

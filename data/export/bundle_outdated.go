@@ -49,12 +49,13 @@ func secrecyOf(m *meeting.Meeting) string {
 // lastMeetingMark follows the content of a pack that has the minutes of another meeting.
 const lastMeetingMark = " after"
 
-// withLastMeeting returns c with a note of last, whose minutes the pack has. last may be nil.
+// withLastMeeting returns c with a note of last and of its public minutes, which the pack has. last may be nil.
 func (c content) withLastMeeting(last *meeting.Meeting) content {
 	if last == nil || c.kind() != paper.PackKind {
 		return c
 	}
-	return c + content(lastMeetingMark+exportdir.Suffix(last)+" "+secrecyOf(last))
+	note := content(lastMeetingMark + exportdir.Suffix(last) + " " + secrecyOf(last))
+	return c + note + " " + documentContent("minutes", paper.Minutes(last.Public()))
 }
 
 // withoutLastMeeting reverses withLastMeeting.
@@ -63,8 +64,9 @@ func (c content) withoutLastMeeting() content {
 	return content(own)
 }
 
-// withdrawLaterPacks finds in dir the packs that have the minutes of m from before its confidential parts last
-// changed. It marks them as outdated for good, and returns the folders from which they must move.
+// withdrawLaterPacks finds in dir the packs that have the minutes of m from before they, or the confidential
+// parts of m, last changed. It marks them as outdated for good, and returns the folders from which they
+// must move.
 func withdrawLaterPacks(m *meeting.Meeting, dir string) (pairs []*folderPair) {
 	entries, _ := os.ReadDir(dir) // there may be no folder yet
 	l := m.Info.Locale.Lang()

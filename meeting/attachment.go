@@ -298,7 +298,7 @@ func (b SignedCopyKept) asAttachment() Attachment {
 // confidential items and elections.
 func (s Secrets) collectConfidentialAttachments() {
 	for _, a := range s.m.Attachments {
-		s.markSecretIf(a.ID, s.HidesAttachmentsOf(a.Owner) || (a.Document != "" && s.m.predatesSecret(a)))
+		s.markSecretIf(a.ID, s.HidesAttachmentsOf(a.Owner) || (a.Document != "" && s.mayHaveGrownSince(a)))
 	}
 }
 
@@ -326,21 +326,41 @@ func (s Secrets) standsOnlyInSecret(member ID) bool {
 	return len(elections) > 0 && len(withoutSecrets(s, elections)) == 0
 }
 
-// predatesSecret reports whether an item became confidential after the file of a was attached. A signed
-// copy may then still have the item's text.
-func (m *Meeting) predatesSecret(a Attachment) (predates bool) {
-	isAttached := false
-	for _, s := range m.history.done {
-		switch b := s.Body.(type) {
-		case FileAttached:
-			isAttached = isAttached || b.File == a.File
-		case AttachmentChanged:
-			isAttached = isAttached || b.File == a.File
-		case ConfidentialitySet:
-			predates = predates || (isAttached && b.Confidential)
-		}
+// mayHaveGrownSince reports whether any text may have become confidential after the file of a was first
+// attached. A signed copy may then still have that text.
+func (s Secrets) mayHaveGrownSince(a Attachment) bool {
+	done, trail := s.m.history.done, s.m.history.trail
+	at := slices.IndexFunc(done, func(step Step) bool {
+		attached, _ := step.Body.(FileAttached)
+		changed, _ := step.Body.(AttachmentChanged)
+		return attached.File == a.File || changed.File == a.File
+	})
+	if at < 0 {
+		return false
 	}
-	return predates
+
+	later := trail[min(done[at].Event.Seq, uint64(len(trail))):] // only the trail has the edits of the minutes
+	return slices.ContainsFunc(done[at:], mayMakeConfidential) || slices.ContainsFunc(later, s.editsConfidentialText)
+}
+
+// mayMakeConfidential reports whether a step makes an item confidential, or may put something under one.
+func mayMakeConfidential(step Step) bool {
+	switch b := step.Body.(type) {
+	case ConfidentialitySet:
+		return b.Confidential
+	case ItemMoved, ItemChanged, ItemInserted, OutlineSet, BusinessPlaced, Revised:
+		return true
+	}
+	return false
+}
+
+// editsConfidentialText reports whether a step types or moves a passage of the minutes into a confidential item.
+// A change to the headings counts too, because it may put a whole item under one.
+func (s Secrets) editsConfidentialText(step Step) bool {
+	edit, _ := step.Body.(MinutesEdited)
+	isTyped := slices.ContainsFunc(edit.Entries, func(e EntryEdit) bool { return s.hidesAnyTextOfEntry(e.Key) })
+	isMoved := slices.ContainsFunc(edit.Orders, func(o SectionOrder) bool { return s.HasItem(o.Section.AgendaItemID()) })
+	return isTyped || isMoved || len(edit.Headings) > 0
 }
 
 // A StoredFile is a file that has been copied for attaching, or else the reason why it was refused.

@@ -155,6 +155,33 @@ func TestPublic_HidesAttachmentsOfConfidentialOwners(t *testing.T) {
 	}
 }
 
+func TestPublic_HidesSignedCopyWhoseTextMayHaveBecomeConfidential(t *testing.T) {
+	public, secret := TypedTextKey("t1"), TypedTextKey("t2")
+	reword := func(key EntryKey) Body {
+		return MinutesEdited{Entries: []EntryEdit{{Key: key, Lines: []string{"Ông Mẫu bị ốm."}}}}
+	}
+	move := MinutesEdited{Orders: []SectionOrder{{Section: ItemSection("i2"), Keys: []EntryKey{secret, public}}}}
+
+	for name, c := range map[string]struct {
+		change Body
+		want   []ID
+	}{
+		"paragraph moved":          {change: move},
+		"sentence pasted":          {change: reword(secret)},
+		"item moved":               {change: ItemMoved{Item: "i1", Before: "i3"}},
+		"public text reworded":     {change: reword(public), want: []ID{"scan"}},
+		"minutes marked as signed": {change: MinutesSigned{true}, want: []ID{"scan"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newHarness(t)
+			r.do(Created{defaultSetup()}, ConfidentialitySet{Item: "i2", Confidential: true}, ItemBegun{"i1"},
+				writeText("t1", ItemSection("i1"), "Mái dột."), writeText("t2", ItemSection("i2"), "Nhân sự."),
+				Closed{Draft: true}, attached("scan", Owner{Document: MinutesDocument}), c.change)
+			wantAttachments(t, r.m.Public(), c.want...)
+		})
+	}
+}
+
 func TestItemRemoved_RefusesConfidentialItemWithAttachment(t *testing.T) {
 	r := newHarness(t)
 	r.attachToItem()

@@ -3,6 +3,7 @@ package data
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"maps"
@@ -345,6 +346,35 @@ func TestExportBundle_PackHasRightPagesAndNoSecret(t *testing.T) {
 	if !exportdir.IsPrivate(filepath.Dir(paths[2])) || !strings.Contains(secret, "Zebedee") ||
 		strings.Contains(secret, "Income") {
 		t.Errorf("%s has %q", paths[2], secret)
+	}
+}
+
+func TestExportBundle_SendsPDFWithHiddenLayerSeparately(t *testing.T) {
+	t.Parallel()
+	be, m := withMeeting(t, demo.Club.Planned)
+	layered := fixture.LayeredPDF("/OFF[5 0 R]", "")
+	attach(t, be, demo.ID, item(m, 3), "Plan.pdf", layered)
+
+	paths := exportBundle(t, be, demo.ID, nil, paper.PackKind)
+	pack := strings.Join(pagesOf(t, paths[0]), " ")
+	if strings.Contains(pack, "LAYER") || !strings.Contains(pack, "Plan sent") {
+		t.Errorf("the pack has %q", pack)
+	}
+	if len(paths) != 2 || !bytes.Equal(readFile(t, paths[1]), layered) {
+		t.Errorf("the original is not among %q", paths)
+	}
+}
+
+func TestExportBundle_DossierDoesNotBindOldScanWithHiddenLayer(t *testing.T) {
+	t.Parallel()
+	be, m := withMeeting(t, demo.Finished)
+	layered := fixture.LayeredPDF("/OFF[5 0 R]", "")
+	writeFile(t, filepath.Join(be.createMeetingFolder(m), "scan.pdf"), layered)
+	appendTo(t, be, demo.ID, meeting.SignedCopyKept{File: "scan.pdf", Sum: fmt.Sprintf("%x", sha256.Sum256(layered))})
+
+	pages := pagesOf(t, exportBundle(t, be, demo.ID, nil, paper.DossierKind)[1])
+	if strings.Contains(strings.Join(pages, " "), "LAYER") || !strings.Contains(pages[0], "gửi riêng") {
+		t.Errorf("the dossier has %q", pages)
 	}
 }
 

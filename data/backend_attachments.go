@@ -136,7 +136,8 @@ func (be Backend) storeFile(reader *pdfium.Process, path string) meeting.StoredF
 		}, fileName, meeting.MaxFileSize>>20)
 	}
 
-	stored.File.Pages, stored.File.Portrait, stored.LacksFonts = summary.Pages, summary.Portrait, summary.LacksFonts
+	stored.File.Pages, stored.File.Portrait = summary.Pages, summary.Portrait
+	stored.File.HidesLayers, stored.LacksFonts = summary.HidesLayers, summary.LacksFonts
 	return stored
 }
 

@@ -28,6 +28,8 @@ type File struct {
 	// Portrait has a digit for each page: 1 if it is taller than wide, and otherwise 0.
 	// It is empty if no page is.
 	Portrait string `json:"portrait,omitempty"`
+	// HidesLayers is true for a PDF that may hide some of its content. Binding would print that content.
+	HidesLayers bool `json:"hides_layers,omitempty"`
 }
 
 // IsPicture reports whether f is a picture, which counts as one page.

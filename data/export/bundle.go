@@ -47,7 +47,7 @@ type BundleOrder struct {
 
 // Bundle exports the pack or the dossier of m as [Office.Meeting] exports documents, and returns the paths.
 //
-// A pack is a PDF, with any attachments that have no pages beside it. Those of confidential items
+// A pack is a PDF, with any attachments that cannot be bound beside it. Those of confidential items
 // form a second pack in the private folder. A dossier is a ZIP file of unchanged files, and the
 // same as a PDF. Nothing is written if an attachment is missing or has changed.
 func (o Office) Bundle(m *meeting.Meeting, dir string, order BundleOrder) ([]string, error) {
@@ -117,6 +117,8 @@ func (w *bundleWriter) write(to *exportFolder, b paper.Bundle, c content) error 
 		}
 		if p.Document != nil {
 			w.glyphs.Missing = append(w.glyphs.Missing, missingGlyphs(*p.Document, w.fonts)...)
+		} else if err := w.inspectOldScan(&b.Parts[i].Attachment.File, sources[i]); err != nil {
+			return err
 		}
 	}
 
@@ -136,6 +138,16 @@ func (w *bundleWriter) write(to *exportFolder, b paper.Bundle, c content) error 
 				func(out io.Writer) error { return w.Files.WriteTo(out, p.Attachment) })
 		}
 	}
+	return err
+}
+
+// inspectOldScan completes file if an earlier release saved it without reading it. s is its source.
+func (w *bundleWriter) inspectOldScan(file *meeting.File, s pdfium.Source) error {
+	if file.Pages > 0 || !file.HasPages() {
+		return nil
+	}
+	summary, err := w.reader.Inspect(context.Background(), s)
+	file.Pages, file.HidesLayers = summary.Pages, summary.HidesLayers
 	return err
 }
 
@@ -197,7 +209,7 @@ func (w *bundleWriter) writeZIP(out io.Writer, b paper.Bundle, sources []pdfium.
 	return z.Close()
 }
 
-// bind writes the contents of b and its parts that have pages as one PDF. scratch is a folder for a temporary file.
+// bind writes the contents of b and the parts that can be bound as one PDF. scratch is a folder for a temporary file.
 func (w *bundleWriter) bind(out io.Writer, b paper.Bundle, sources []pdfium.Source, scratch string) error {
 	book, size := pdfium.Book{Title: b.Title}, int64(0)
 	pagesBefore := make([]int, len(b.Parts)) // without the contents

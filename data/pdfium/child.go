@@ -152,10 +152,10 @@ func (c *child) answer(r request) (last reply) {
 	case appendTask:
 		c.appendPages(r.Source, r.Total)
 	case saveTask:
-		c.save(c.book)
+		c.save(c.book, dataWriter{c})
 		must(c.FPDF_CloseDocument(&requests.FPDF_CloseDocument{Document: c.book}))
 	case resaveTask:
-		c.save(c.open(r.Source).ref)
+		c.save(c.open(r.Source).ref, dataWriter{c})
 	}
 	return last
 }
@@ -224,9 +224,9 @@ func (c *child) close(d *document) {
 	}
 }
 
-// save sends a document to the parent.
-func (c *child) save(d references.FPDF_DOCUMENT) {
-	w := bufio.NewWriterSize(dataWriter{c}, chunkSize)
+// save writes a document to out.
+func (c *child) save(d references.FPDF_DOCUMENT, out io.Writer) {
+	w := bufio.NewWriterSize(out, chunkSize)
 	must(c.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: d, FileWriter: w}))
 	must(0, w.Flush())
 }

@@ -36,7 +36,7 @@ func (c *child) inspect(s Source) (summary Summary) {
 		summary.Portrait = string(shapes)
 	}
 
-	summary.Pages = d.pages
+	summary.Pages, summary.HidesLayers = d.pages, !s.IsPicture && c.hidesLayers(d)
 	c.close(d)
 	return summary
 }

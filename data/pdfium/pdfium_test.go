@@ -274,6 +274,45 @@ func TestInspect_NoticesVietnameseWithoutFont(t *testing.T) {
 	}
 }
 
+func TestInspect_NoticesHiddenLayer(t *testing.T) {
+	p, hidden := newProcess(t), fixture.LayeredPDF("/OFF [5 0 R]", "")
+	rewrite := func(args ...string) []byte {
+		return fixture.Output(t, "qpdf", append(args, save(t, "a.pdf", hidden).Path, "-")...)
+	}
+
+	for name, c := range map[string]struct {
+		file []byte
+		want bool
+	}{
+		"off":            {hidden, true},
+		"off by default": {fixture.LayeredPDF("/BaseState /OFF", ""), true},
+		"escaped name":   {fixture.LayeredPDF("/O#46F[5 0 R]", ""), true},
+		"not printed":    {fixture.LayeredPDF("", "/Usage<</Print<</PrintState/OFF>>>>"), true},
+		"magnified only": {fixture.LayeredPDF("", "/Usage<</Zoom <</min 4>>>>"), true},
+		"compressed":     {rewrite("--object-streams=generate"), true},
+		"restricted":     {rewrite("--object-streams=generate", "--encrypt", "", "owner", "256", "--"), true},
+		"all shown":      {fixture.LayeredPDF("/ON[5 0 R]/OFF [ ]", ""), false},
+		"no layers":      {fixture.OnePagePDF("/Switch/OFF", "", ""), false},
+	} {
+		if summary, err := p.Inspect(t.Context(), save(t, "a.pdf", c.file)); err != nil || summary.HidesLayers != c.want {
+			t.Errorf("%s gives %+v, %v", name, summary, err)
+		}
+	}
+}
+
+func TestWordCounter_CountsAcrossWrites(t *testing.T) {
+	const text = "/OFF[] and some more words /OFF/OFF"
+	for size := 1; size <= len(text); size++ {
+		w := &wordCounter{words: []string{"/OFF", "/OFF[]"}, counts: map[string]int{}, onWrite: func() {}}
+		for chunk := range slices.Chunk([]byte(text), size) {
+			_, _ = w.Write(chunk)
+		}
+		if w.counts["/OFF"] != 3 || w.counts["/OFF[]"] != 1 {
+			t.Errorf("writes of %d bytes give %v", size, w.counts)
+		}
+	}
+}
+
 func TestDraw_GivesUpOnEndlessPage(t *testing.T) {
 	p, file := newProcess(t), save(t, "endless.pdf", endless())
 	p.Patience = time.Second / 4

@@ -100,6 +100,9 @@ type Summary struct {
 	// LacksFonts is true if the first pages have letters beyond Latin-1 in a font that the
 	// file does not embed. PDFium leaves those blank.
 	LacksFonts bool
+	// HidesLayers is true if the file has a layer that may be hidden. Do not bind such a file: the list
+	// of layers would be lost, and all of them would appear.
+	HidesLayers bool
 }
 
 // A task is a type of request.

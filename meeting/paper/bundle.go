@@ -56,7 +56,10 @@ type Part struct {
 }
 
 // IsBound reports whether p becomes pages of the bundle's PDF. Otherwise it is sent separately.
-func (p Part) IsBound() bool { return p.Document != nil || p.Attachment.File.HasPages() }
+func (p Part) IsBound() bool {
+	file := p.Attachment.File
+	return p.Document != nil || (file.HasPages() && !file.HidesLayers)
+}
 
 func newBundle(m *meeting.Meeting, kind string) Bundle {
 	l := m.Info.Locale.Lang()

@@ -56,6 +56,11 @@ var (
 		"“%s” does not embed its fonts, so some accented letters may be blank on the projector. Save it as PDF/A.",
 	}
 
+	QuitAttaching = lang.Text{
+		"Có tệp chưa đính kèm xong. Muốn giữ tệp, hãy nhấn Esc rồi chờ ở hội nghị của tệp ấy.",
+		"A file is not attached yet. To keep it, press Esc and wait with its meeting open.",
+	}
+
 	FileAttachment     = lang.Text{"Tệp đính kèm", "An attachment"}
 	FileAttachmentNote = lang.Text{"Giữ nguyên tệp, để chiếu hoặc gửi đi.", "It stays unchanged, to show or to send."}
 )

@@ -31,8 +31,9 @@ type Files interface {
 
 // A Desk copies files, and records them once the application is ready; see [Desk.Finish].
 type Desk struct {
-	files  Files
-	copied []job // oldest first
+	files   Files
+	copying int   // the number of jobs in the background
+	copied  []job // oldest first
 }
 
 // New returns a Desk with nothing to do.
@@ -60,13 +61,17 @@ type job struct {
 func (d *Desk) start(wishes ...wish) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		j, current := job{meetingID: c.MeetingID, wishes: wishes}, c.Meeting.CopyLater()
+		d.copying++
 		return request.Batch{ui.Notify{Text: c.T(text.AttachCopying)}, request.Background(func() tea.Msg {
 			j.missing = d.files.MissingAttachments(current())
 			j.stored = d.files.StoreFiles(slice.Map(wishes, func(w wish) string { return w.path }))
-			return request.Call(func() { d.copied = append(d.copied, j) })
+			return request.Call(func() { d.copying, d.copied = d.copying-1, append(d.copied, j) })
 		})}
 	}
 }
+
+// IsBusy reports whether any file, of any meeting, is being copied or waits to be recorded.
+func (d *Desk) IsBusy() bool { return d.copying > 0 || len(d.copied) > 0 }
 
 // HasCopied reports whether [Desk.Finish] has anything to do for the meeting with the given ID.
 func (d *Desk) HasCopied(meetingID string) bool {

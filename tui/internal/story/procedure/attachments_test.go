@@ -66,6 +66,17 @@ func TestAttach_NoKeyWaitsForCopy(t *testing.T) {
 	wantTitles(s, "trình chiếu")
 }
 
+func TestQuit_WarnsOfFileThatIsBeingCopied(t *testing.T) {
+	s := story.Open(t, story.Created(3))
+	openPath(s, story.SlidesFile).Press("enter")
+	s.HoldCommands()
+	s.Press("enter", "ctrl+q").WantWrapped(text.QuitAttaching[0])
+
+	s.Press("esc").ReleaseCommands()
+	wantTitles(s, "trình chiếu")
+	s.Press("ctrl+q").WantWrapped(text.QuitLine[0])
+}
+
 func TestAttach_NamesRefusedFile(t *testing.T) {
 	s := story.Open(t, story.Created(3))
 	s.WantNoEvents(func() { openPath(s, story.DamagedFile).Press("enter", "enter") })

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"path"
@@ -39,6 +40,9 @@ func (f File) IsPicture() bool {
 
 // HasPages reports whether f is a PDF or a picture. Only those can be shown and bound.
 func (f File) HasPages() bool { return f.Extension == ".pdf" || f.IsPicture() }
+
+// IsSameAs reports whether f and other are stored as one file. The same bytes with another extension are not.
+func (f File) IsSameAs(other File) bool { return f.Sum == other.Sum && f.Extension == other.Extension }
 
 // IsPortrait reports whether the page with the given index is taller than wide.
 func (f File) IsPortrait(page int) bool { return page < len(f.Portrait) && f.Portrait[page] == '1' }
@@ -371,4 +375,15 @@ type StoredFile struct {
 	Title      string // from the file's name
 	LacksFonts bool   // some of its letters will be blank when it is shown
 	Err        error
+}
+
+// AttachmentFor returns the attachment of m that has the stored file and belongs to o, or to anybody if o
+// is zero. If there is none, it returns a new attachment without an ID. An empty title means that of the file.
+func (m *Meeting) AttachmentFor(stored StoredFile, o Owner, title string) (a Attachment, isKnown bool) {
+	for _, a := range m.Attachments {
+		if a.File.IsSameAs(stored.File) && (o == Owner{} || a.Owner == o) {
+			return a, true
+		}
+	}
+	return Attachment{Owner: o, Title: cmp.Or(title, stored.Title), File: stored.File}, false
 }

@@ -89,21 +89,17 @@ func (p *program) attach(backend data.Backend, args []string, to, title string) 
 	var bodies []meeting.Body
 	var lines []string
 	for _, file := range backend.StoreFiles(paths) {
-		a := meeting.Attachment{ID: backend.NewID(), Owner: owner, Title: cmp.Or(name.Normalize(title), file.Title)}
-		a.File = file.File
-		known := slices.IndexFunc(m.Attachments, func(other meeting.Attachment) bool {
-			return other.File.Sum == a.File.Sum && (to == "" || other.Owner == owner)
-		})
+		a, isKnown := m.AttachmentFor(file, owner, name.Normalize(title))
 		switch {
 		case file.Err != nil:
 			return refusedFile(file.Err)
-		case known >= 0:
-			a = m.Attachments[known]
+		case isKnown: // storing the file was enough
 		case to == "":
 			return usageError(lang.Text{
 				"Hãy thêm --to để cho biết tệp thuộc về đâu.", "Add --to to say whose file this is.",
 			})
 		default:
+			a.ID = backend.NewID()
 			bodies = append(bodies, meeting.FileAttached{Attachment: a, Joined: len(bodies) > 0})
 		}
 

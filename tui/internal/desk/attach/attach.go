@@ -6,6 +6,7 @@
 package attach
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -54,16 +55,14 @@ type job struct {
 	meetingID string
 	wishes    []wish
 	stored    []meeting.StoredFile
-	missing   []meeting.ID // the attachments that this computer lacked before
 }
 
 // start returns a request that copies the files of the wishes in the background.
 func (d *Desk) start(wishes ...wish) ui.WithContext {
 	return func(c *ui.Context) request.Request {
-		j, current := job{meetingID: c.MeetingID, wishes: wishes}, c.Meeting.CopyLater()
+		j := job{meetingID: c.MeetingID, wishes: wishes}
 		d.copying++
 		return request.Batch{ui.Notify{Text: c.T(text.AttachCopying)}, request.Background(func() tea.Msg {
-			j.missing = d.files.MissingAttachments(current())
 			j.stored = d.files.StoreFiles(slice.Map(wishes, func(w wish) string { return w.path }))
 			return request.Call(func() { d.copying, d.copied = d.copying-1, append(d.copied, j) })
 		})}
@@ -88,7 +87,7 @@ func (d *Desk) Finish(c *ui.Context) request.Request {
 	var bodies []meeting.Body
 	var problems []string
 	for i, file := range j.stored {
-		body, err := j.payload(c, j.wishes[i], file, len(bodies) > 0)
+		body, err := j.wishes[i].payload(c, file, len(bodies) > 0)
 		switch {
 		case err != nil:
 			problems = append(problems, c.Explain(err))
@@ -109,32 +108,28 @@ func (d *Desk) Finish(c *ui.Context) request.Request {
 }
 
 // payload returns the event payload that fulfils w, or nil if storing the file was enough.
-func (j job) payload(c *ui.Context, w wish, file meeting.StoredFile, isJoined bool) (meeting.Body, error) {
-	isKnown := func(a meeting.Attachment) bool {
-		return a.File.Sum == file.File.Sum && (a.Owner == w.owner || slices.Contains(j.missing, a.ID))
-	}
+func (w wish) payload(c *ui.Context, file meeting.StoredFile, isJoined bool) (meeting.Body, error) {
+	a, isKnown := c.Meeting.AttachmentFor(file, w.owner, w.title)
+	old, _ := c.Meeting.Attachment(cmp.Or(w.replaces, w.restores)) // the check below reports if it has gone
+
+	var body meeting.Body
 	switch {
 	case file.Err != nil:
 		return nil, file.Err
-	case w.replaces == "" && slices.ContainsFunc(c.Meeting.Attachments, isKnown):
+	case old.File.IsSameAs(file.File):
 		return nil, nil
 	case w.restores != "":
 		return nil, lang.Errorf(nil, text.AttachOtherFile)
-	}
-
-	a := meeting.Attachment{ID: c.NewID(), Owner: w.owner, Title: w.title, File: file.File}
-	if a.Title == "" {
-		a.Title = file.Title
-	}
-	var body meeting.Body = meeting.FileAttached{Attachment: a, Joined: isJoined}
-	if w.replaces != "" {
-		old, _ := c.Meeting.Attachment(w.replaces) // the check below reports if it has gone
-		if old.File.Sum == file.File.Sum {
-			return nil, nil
-		}
+	case w.replaces != "":
 		old.File = file.File
 		body = meeting.AttachmentChanged{Attachment: old}
+	case isKnown:
+		return nil, nil
+	default:
+		a.ID = c.NewID()
+		body = meeting.FileAttached{Attachment: a, Joined: isJoined}
 	}
+
 	_, err := c.CheckedRecord(body)
 	return body, err
 }

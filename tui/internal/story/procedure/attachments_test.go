@@ -133,9 +133,24 @@ func TestAttachments_SameBytesRestoreMissingFile(t *testing.T) {
 
 	s.WantNoEvents(func() {
 		s.Press("trình chiếu", "enter", "enter", "enter").Want("không phải là tệp đã đính kèm")
-		openPath(s.Press("esc"), story.SlidesFile).Press("enter", "enter").WantText(text.AttachKnown)
+		openPath(s.Press("esc"), story.SlidesFile).Press("tổng kết", "enter", "enter").WantText(text.AttachKnown)
 	})
 	s.Assert(len(s.Backend.LostFiles) == 0, "the file is still missing")
+}
+
+func TestAttachments_OtherExtensionRestoresNothing(t *testing.T) {
+	lost := story.Attached("a1", reportItem, story.ScanFile)
+	lost.File.Extension = ".ai"
+	s := story.Open(t, append(story.Created(3), lost))
+	s.Backend.LostFiles = []string{lost.File.Sum}
+	manage(s, "quét", "tìm lại").Press("enter").Want("không phải là tệp đã đính kèm")
+}
+
+func TestAttach_GivesMissingFileToNewOwnerToo(t *testing.T) {
+	s := story.Open(t, withReports)
+	s.Backend.LostFiles = []string{story.StoredFile(story.SlidesFile).File.Sum}
+	openPath(s, story.SlidesFile).Press(story.MemberNames[0], "enter", "enter")
+	wantTitles(s, "trình chiếu", "số liệu", "trình chiếu")
 }
 
 func TestAttachments_AskBeforeConfidentialFileBecomesPublic(t *testing.T) {

@@ -281,6 +281,21 @@ func TestRemoveUnused_SparesWhatAnyRecordOrBackupNames(t *testing.T) {
 	}
 }
 
+func TestStoreFiles_BackupOpenedInPlaceSharesFolder(t *testing.T) {
+	t.Parallel()
+	be, m := withMeeting(t, demo.Planned)
+	first := attach(t, be, demo.ID, item(m, 1), "first.docx", []byte("first"))
+	kept, err := be.Delete(demo.ID) // it makes an automatic backup
+	must(t, err)
+
+	opened := Backend{Keeper: backup.NewKeeper(openAt(t, kept))}
+	if missing := opened.MissingAttachments(folded(t, opened, demo.ID)); missing != nil {
+		t.Errorf("the backup lacks %v", missing)
+	}
+	second := attach(t, opened, demo.ID, item(m, 1), "second.docx", []byte("second"))
+	wantOnly(t, be.attachmentFolder(), first, second)
+}
+
 // exportBundle exports a bundle of the meeting id, and returns the paths.
 func exportBundle(t *testing.T, be Backend, id string, last *meeting.Meeting, kind string) []string {
 	t.Helper()

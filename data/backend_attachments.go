@@ -29,8 +29,8 @@ var documentExtensions = []string{
 	".jpg", ".jpeg", ".jfif", ".png", ".gif", ".bmp", ".webp", ".heic", ".tif", ".tiff", ".mp3", ".mp4",
 }
 
-// attachmentFolder returns the folder of attachments beside the local database file.
-func (be Backend) attachmentFolder() attachments.Folder { return attachments.In(be.databaseDir()) }
+// attachmentFolder returns the folder of attachments of the local database file, which may be a backup.
+func (be Backend) attachmentFolder() attachments.Folder { return attachments.Beside(be.File().Path()) }
 
 // attachmentsOf is like attachmentFolder, but first calls [Backend.AdoptScan].
 func (be Backend) attachmentsOf(m *meeting.Meeting) attachments.Folder {

@@ -548,6 +548,38 @@ func TestExportBundle_DossierHasOnlyItsFilesUnchanged(t *testing.T) {
 	}
 }
 
+func TestDossier_KeepsSignedTellersReportOfRenamedAward(t *testing.T) {
+	t.Parallel()
+	be, _ := withMeeting(t, func() ([]meeting.Event, error) {
+		events, err := demo.Finished()
+		closes := func(e meeting.Event) bool { return strings.HasPrefix(e.Kind, "adjourned/") }
+		return events[:slices.IndexFunc(events, closes)], err
+	})
+	appendTo(t, be, demo.ID, meeting.Closed{Draft: true})
+	owners := paper.Owners(folded(t, be, demo.ID))
+	report := owners[slices.IndexFunc(owners, func(o paper.NamedOwner) bool { return o.File != "" })]
+	signed := attach(t, be, demo.ID, report.Owner, "signed.docx", []byte("signed"))
+
+	m := folded(t, be, demo.ID)
+	revision := m.NewRevision()
+	created, _ := revision.Entries[0].Body.(meeting.Created)
+	created.Elections = slices.Clone(created.Elections)
+	created.Elections[0].Name, created.Elections[0].Official = "Giấy khen", ""
+	revision.Entries[0].Body = created
+	revised, _, err := m.Revise(revision)
+	must(t, err)
+	revised.Reason = "Ghi nhầm tên"
+	appendTo(t, be, demo.ID, revised)
+
+	m = folded(t, be, demo.ID)
+	if paper.Counts(m)[0].File == report.File {
+		t.Fatalf("the report is still called %s", report.File)
+	}
+	if !slices.ContainsFunc(paper.Dossier(m).Parts, func(p paper.Part) bool { return p.Attachment == signed }) {
+		t.Error("the dossier lacks the signed report")
+	}
+}
+
 func TestPageViewer_ShowsNoChangedFile(t *testing.T) {
 	t.Parallel()
 	be, m := withMeeting(t, demo.Planned)

@@ -79,7 +79,7 @@ type Owner struct {
 	Unit    ID `json:"unit,omitempty"`
 	Nominee ID `json:"nominee,omitempty"` // a nominee who is not a member
 	// Document names the document of which the attachment is the signed copy. It is a type, such
-	// as "minutes", or "TYPE/FILE" if a meeting may have several of that type.
+	// as "minutes", or "count/ID" for the tellers' report on the election or motion with that ID.
 	Document string `json:"document,omitempty"`
 }
 
@@ -226,7 +226,7 @@ func (o Owner) checkForm() error {
 
 // checkOwner returns ErrUnknown if m lacks the owner o. A correction may still strike an owner.
 func (m *Meeting) checkOwner(o Owner) error {
-	return refuseIf(!m.HasOwner(o) && !m.history.isRevising, ErrUnknown, o.Item+o.Unit+o.Nominee)
+	return refuseIf(!m.HasOwner(o) && !m.history.isRevising, ErrUnknown, o.Item+o.Unit+o.Nominee+ID(o.Document))
 }
 
 // checkRoomFor returns an error if the attachments would be too large with a, which may replace one.
@@ -243,6 +243,10 @@ func (m *Meeting) checkRoomFor(a Attachment) error {
 // HasOwner reports whether o exists. An attachment outlasts its owner, so that the secretary can
 // give it another. Until then it is neither shown nor exported.
 func (m *Meeting) HasOwner(o Owner) bool {
+	if _, vote, isCount := strings.Cut(o.Document, "/"); isCount {
+		return m.Election(ID(vote)) != nil || m.Round(ID(vote)) != nil
+	}
+
 	_, nominee := m.FindNominee(o.Nominee)
 	return o.Document != "" || m.Item(o.Item) != nil || m.Unit(o.Unit) != nil || nominee != nil
 }
@@ -321,7 +325,9 @@ func (s Secrets) HidesAttachmentsOf(o Owner) bool {
 	if o.Unit != "" && s.standsOnlyInSecret(o.Unit) {
 		return true
 	}
-	return s.HasItem(o.Item) || o.Document == ConfidentialDocument || !s.m.HasOwner(o)
+	_, vote, _ := strings.Cut(o.Document, "/")
+	isSecretDocument := o.Document == ConfidentialDocument || s.ids[ID(vote)]
+	return s.HasItem(o.Item) || isSecretDocument || !s.m.HasOwner(o)
 }
 
 // standsOnlyInSecret reports whether the member is nominated, and only in confidential elections.
@@ -364,9 +370,9 @@ func mayMakeConfidential(step Step) bool {
 // A change to the headings counts too, because it may put a whole item under one.
 func (s Secrets) editsConfidentialText(step Step) bool {
 	edit, _ := step.Body.(MinutesEdited)
-	isTyped := slices.ContainsFunc(edit.Entries, func(e EntryEdit) bool { return s.hidesAnyTextOfEntry(e.Key) })
-	isMoved := slices.ContainsFunc(edit.Orders, func(o SectionOrder) bool { return s.HasItem(o.Section.AgendaItemID()) })
-	return isTyped || isMoved || len(edit.Headings) > 0
+	types := func(e EntryEdit) bool { return s.hidesAnyTextOfEntry(e.Key) }
+	moves := func(o SectionOrder) bool { return s.HasItem(o.Section.AgendaItemID()) }
+	return slices.ContainsFunc(edit.Entries, types) || slices.ContainsFunc(edit.Orders, moves) || len(edit.Headings) > 0
 }
 
 // A StoredFile is a file that has been copied for attaching, or else the reason why it was refused.

@@ -21,10 +21,12 @@ func init() {
 		signed := attached("a4", Owner{Document: MinutesDocument})
 		joined := attached("a2", Owner{Unit: r.attachToItem().Units[0].ID})
 		joined.Joined = true
+		layered := attached("a5", Owner{Document: "count/flag"})
+		layered.File.HidesLayers = true
 		r.do(joined, ItemBegun{"i1"}, Nominated{"flag", NewNominee{ID: "n1", Name: "Lê Thị Mẫu"}},
 			attached("a3", Owner{Nominee: "n1"}), Closed{}, signed, AttachmentMoved{"a3", "a1"},
 			AttachmentChanged{Attachment{"a1", Owner{Item: "i2"}, "Báo cáo", sampleFile("1e")}},
-			AttachmentRemoved{"a2"})
+			AttachmentRemoved{"a2"}, layered)
 	}
 
 	minutes := Owner{Document: MinutesDocument}
@@ -91,7 +93,9 @@ func TestFileAttached_RefusesNameThatCouldLeaveItsFolder(t *testing.T) {
 func TestFileAttached_NeedsOneExistingOwner(t *testing.T) {
 	r := newHarness(t)
 	r.attachToItem()
-	for _, o := range []Owner{{}, {Item: "gone"}, {Nominee: "gone"}, {Item: "i1", Document: MinutesDocument}} {
+	for _, o := range []Owner{
+		{}, {Item: "gone"}, {Nominee: "gone"}, {Document: "count/gone"}, {Item: "i1", Document: MinutesDocument},
+	} {
 		r.wantRefusal(attached("a2", o), ErrUnknown)
 	}
 }
@@ -143,7 +147,7 @@ func TestPublic_HidesAttachmentsOfConfidentialOwners(t *testing.T) {
 		ItemBegun{"i1"}, Nominated{"flag", NewNominee{ID: "n1", Name: "Lê Thị Mẫu"}},
 		Nominated{"flag", NewNominee{ID: "n2", Unit: nominated}},
 		attached("nominee", Owner{Nominee: "n1"}), attached("nominated", Owner{Unit: nominated}),
-		attached("closed", Owner{Document: ConfidentialDocument}),
+		attached("closed", Owner{Document: ConfidentialDocument}), attached("count", Owner{Document: "count/flag"}),
 		attached("member", Owner{Unit: other}), attached("item", Owner{Item: "i2"}))
 	later := attached("later", Owner{Document: MinutesDocument})
 	later.File = sampleFile("1e")

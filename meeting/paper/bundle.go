@@ -191,6 +191,7 @@ func (b Bundle) Contents(firstPages []int) Document {
 type NamedOwner struct {
 	meeting.Owner
 	Name string
+	File string // the file name of a tellers' report, and otherwise empty
 }
 
 // signedKinds lists the types of document that may have a signed copy.
@@ -199,7 +200,7 @@ var signedKinds = []string{"minutes", "proposal", "list", "count", "scores", "pl
 // Owners returns everything in m to which a file can be attached: the items, the members, the other
 // nominees and, once the meeting has closed, the documents that are signed.
 func Owners(m *meeting.Meeting) (owners []NamedOwner) {
-	add := func(o meeting.Owner) { owners = append(owners, NamedOwner{o, OwnerName(m, o)}) }
+	add := func(o meeting.Owner) { owners = append(owners, NamedOwner{Owner: o, Name: OwnerName(m, o)}) }
 	for _, it := range m.Items {
 		add(meeting.Owner{Item: it.ID})
 	}
@@ -233,12 +234,12 @@ func Owners(m *meeting.Meeting) (owners []NamedOwner) {
 func documentOwner(m *meeting.Meeting, kind string, d Document) NamedOwner {
 	title := prose.NewFormatter(m).Localise(Title(kind))
 	if kind != "count" {
-		return NamedOwner{meeting.Owner{Document: kind}, title}
+		return NamedOwner{Document: kind, Name: title}
 	}
 	if len(d.Subject) > 0 {
 		title += ": " + d.Subject[0]
 	}
-	return NamedOwner{meeting.Owner{Document: kind + "/" + d.File}, title}
+	return NamedOwner{Document: kind + "/" + d.Vote, Name: title, File: d.File}
 }
 
 // OwnerName returns the name of o in the language of m, or "" if m lacks o. It names a document only

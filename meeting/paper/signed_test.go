@@ -231,7 +231,7 @@ func TestSignedMinutes_ReadVersion1(t *testing.T) {
 
 	// A field that the sample lacks would be lost in signing. These are not printed text, except
 	// the masthead's, which the house style stores.
-	notStored := []string{"Draft", "Blank", "Unpaged", "Decides", "Logo", "Compact", "MastheadText"}
+	notStored := []string{"Draft", "Blank", "Unpaged", "Decides", "Logo", "Compact", "MastheadText", "Vote"}
 	for _, sample := range []any{want, want.Letterhead, want.Body[0], want.Body[1], want.Body[2], table} {
 		for field, value := range reflect.ValueOf(sample).Fields() {
 			if value.IsZero() && !slices.Contains(notStored, field.Name) {

@@ -148,8 +148,8 @@ func findOwner(m *meeting.Meeting, typed string) (meeting.Owner, error) {
 
 	kind, _ := findDocumentKind(typed)
 	matches := slices.DeleteFunc(paper.Owners(m), func(o paper.NamedOwner) bool {
-		ownKind, file, _ := strings.Cut(o.Document, "/")
-		names := []string{o.Name, file}
+		ownKind, _, _ := strings.Cut(o.Document, "/")
+		names := []string{o.Name, o.File}
 		if it := m.Item(o.Item); it != nil {
 			names = append(names, it.Name, m.ItemNumberOrQuotedName(it))
 		}

@@ -44,6 +44,8 @@ func countsOf(m *meeting.Meeting, papers [][]*meeting.Election) []document.Docum
 		d := w.buildTellersReport(elections, ended,
 			used.UniqueName(w.LocaliseFileName(tellersReportFile), w.fileNameSubject(elections)))
 		d.Draft = len(ended) < len(rounds)
+		byID := func(a, b *meeting.Election) int { return cmp.Compare(a.ID, b.ID) }
+		d.Vote = string(slices.MinFunc(elections, byID).ID) // the order of the elections may change
 		out = append(out, d)
 	}
 	for _, r := range MotionsDecidedBySecretBallot(m) {
@@ -195,5 +197,7 @@ func (w *writer) buildMotionTellersReport(motion *meeting.Round, usedFileNames p
 	}
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", w.FormatDateTime(ended)))
 	file := usedFileNames.UniqueName(w.LocaliseFileName(tellersReportFile), purpose)
-	return w.newTellersDocument(file, "names.count", purpose)
+	d := w.newTellersDocument(file, "names.count", purpose)
+	d.Vote = string(motion.ID)
+	return d
 }

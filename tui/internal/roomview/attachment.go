@@ -2,6 +2,8 @@ package roomview
 
 import (
 	"slices"
+	"sort"
+	"strings"
 
 	"thuky/meeting"
 )
@@ -35,27 +37,29 @@ func canShow(m *meeting.Meeting, a meeting.Attachment) bool {
 	return a.File.Pages > 0 && m.HasOwner(a.Owner)
 }
 
-// partsOf returns the slides of an attachment, in order.
-func partsOf(a meeting.Attachment) (parts []PagePart) {
-	for page := range a.File.Pages {
-		parts = append(parts, PagePart{a, page, 0})
-		for step := 1; a.File.IsPortrait(page) && step < PortraitSteps; step++ {
-			parts = append(parts, PagePart{a, page, step})
-		}
+// slidesBefore returns the number of slides that show the pages of f before the one with the given index.
+func slidesBefore(f meeting.File, page int) int {
+	return page + (PortraitSteps-1)*strings.Count(f.Portrait[:min(page, len(f.Portrait))], "1")
+}
+
+// partAt returns what the slide with the given index shows of a. It returns zero after the last slide.
+func partAt(a meeting.Attachment, slide int) PagePart {
+	page := sort.Search(a.File.Pages, func(page int) bool { return slidesBefore(a.File, page+1) > slide })
+	if page == a.File.Pages {
+		return PagePart{}
 	}
-	return parts
+	return PagePart{a, page, slide - slidesBefore(a.File, page)}
 }
 
 // filePicture returns the slide with the chosen part of an attachment. A display without images shows its title.
 func (n pictureBuilder) filePicture(s Scene) Picture {
 	a, _ := n.M.Attachment(s.ID) // sceneExists has checked it
-	parts := partsOf(a)
-	number := n.chosenPage(s, len(parts), false)
-	p := Picture{State: TextState, Sentence: a.Title, Page: pageNumber(number, len(parts)), Part: parts[number-1]}
-	if number < len(parts) {
-		p.NextPart = parts[number]
+	slides := slidesBefore(a.File, a.File.Pages)
+	number := n.chosenPage(s, slides, false)
+	return Picture{
+		State: TextState, Sentence: a.Title, Page: pageNumber(number, slides),
+		Part: partAt(a, number-1), NextPart: partAt(a, number),
 	}
-	return p
 }
 
 // PartsToDraw returns a Picture with only the Part and NextPart of the slide that c chooses. It is much

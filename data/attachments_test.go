@@ -199,7 +199,7 @@ func scanOf(t *testing.T, be Backend, id string) string {
 	m := folded(t, be, id)
 	var content strings.Builder
 	adopted := m.AttachmentsOf(meeting.Owner{Document: meeting.MinutesDocument})[0]
-	must(t, be.attachmentFolder().WriteTo(&content, adopted))
+	must(t, attachments.Copy(&content, be.attachmentFolder().Open, adopted))
 	return content.String()
 }
 

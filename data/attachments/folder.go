@@ -68,13 +68,7 @@ func (f Folder) Has(file meeting.File) bool {
 }
 
 // Check returns an error that names a unless f has its file unchanged.
-func (f Folder) Check(a meeting.Attachment) error { return f.WriteTo(io.Discard, a) }
-
-// WriteTo copies the file of a to w. If the error is ErrChanged, w has received the wrong bytes.
-func (f Folder) WriteTo(w io.Writer, a meeting.Attachment) error { return copyChecked(w, f.Open, a) }
-
-// CheckFrom is like [Folder.Check] for the file that open returns.
-func CheckFrom(open Opener, a meeting.Attachment) error { return copyChecked(io.Discard, open, a) }
+func (f Folder) Check(a meeting.Attachment) error { return Copy(io.Discard, f.Open, a) }
 
 // Open opens the file of a without checking it.
 func (f Folder) Open(a meeting.Attachment) (io.ReadCloser, error) {
@@ -96,7 +90,8 @@ func Missing(a meeting.Attachment) error {
 	}, a.Title)
 }
 
-func copyChecked(w io.Writer, open Opener, a meeting.Attachment) error {
+// Copy writes to w the file of a that open returns. If the error is ErrChanged, w has received the wrong bytes.
+func Copy(w io.Writer, open Opener, a meeting.Attachment) error {
 	r, err := open(a)
 	if err != nil {
 		return err
@@ -156,7 +151,7 @@ func (f Folder) Receive(open Opener, a meeting.Attachment) error {
 	defer func() { _ = r.Close() }() // it was only read
 
 	opened := func(meeting.Attachment) (io.ReadCloser, error) { return io.NopCloser(r), nil }
-	fill := func(temp *os.File) error { return copyChecked(temp, opened, a) }
+	fill := func(temp *os.File) error { return Copy(temp, opened, a) }
 	return f.write(fill, func(temp string) error { return f.publish(temp, a.File) })
 }
 

@@ -23,9 +23,6 @@ import (
 // MaxBundleSize is the most bytes of attachments that are bound as one PDF.
 const MaxBundleSize = 400 << 20
 
-// ErrNoBundle means that a meeting has nothing to put in its pack or dossier.
-var ErrNoBundle = errors.New("the bundle is empty")
-
 var emptyBundleReasons = map[string]lang.Text{
 	paper.PackKind: {
 		"Chưa có gì để đưa vào tập tài liệu họp. Hãy nhập chương trình trước.",
@@ -57,7 +54,7 @@ func (o Office) Bundle(m *meeting.Meeting, dir string, order BundleOrder) ([]str
 	}
 	bundles = slices.DeleteFunc(bundles, func(b paper.Bundle) bool { return len(b.Parts) == 0 })
 	if len(bundles) == 0 {
-		return nil, lang.Errorf(ErrNoBundle, emptyBundleReasons[order.Kind])
+		return nil, lang.Errorf(nil, emptyBundleReasons[order.Kind])
 	}
 	if err := checkFiles(order.Files, bundles); err != nil {
 		return nil, err
@@ -135,7 +132,7 @@ func (w *bundleWriter) write(to *exportFolder, b paper.Bundle, c content) error 
 	for i, p := range b.Parts {
 		if !p.IsBound() && b.Kind == paper.PackKind {
 			write(b.File+"-"+partFileName(b, i),
-				func(out io.Writer) error { return w.Files.WriteTo(out, p.Attachment) })
+				func(out io.Writer) error { return attachments.Copy(out, w.Files.Open, p.Attachment) })
 		}
 	}
 	return err
@@ -200,7 +197,7 @@ func (w *bundleWriter) writeZIP(out io.Writer, b paper.Bundle, sources []pdfium.
 		case p.Document != nil:
 			_, err = entry.Write(sources[i].Content)
 		default:
-			err = w.Files.WriteTo(entry, p.Attachment)
+			err = attachments.Copy(entry, w.Files.Open, p.Attachment)
 		}
 		if err != nil {
 			return err

@@ -45,7 +45,7 @@ func addAttachment(z *zip.Writer, name string, from attachments.Folder, a meetin
 	if err != nil {
 		return nil, err
 	}
-	return nil, from.WriteTo(w, a)
+	return nil, attachments.Copy(w, from.Open, a)
 }
 
 // OpenerOf returns an Opener for the attachments of m that came with the handover file or archive at the

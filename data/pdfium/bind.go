@@ -45,7 +45,7 @@ func (p *Process) Bind(ctx context.Context, w io.Writer, b Book, scratch string,
 		}
 	}
 	if bound != b.Pages { // the contents would be wrong
-		return damaged.about(b.Title)
+		return ErrDamaged.about(b.Title)
 	}
 
 	draft, err := os.CreateTemp(scratch, disk.Beside)
@@ -103,11 +103,11 @@ var (
 func (o *outlineWriter) appendOutline(title string, marks []bookmark) error {
 	tree, trailer := pagesPattern().FindSubmatch(o.head), trailerPattern().FindSubmatch(o.tail)
 	if tree == nil || trailer == nil {
-		return damaged.about(title)
+		return ErrDamaged.about(title)
 	}
 	pages := referencePattern().FindAll(tree[2], -1)
 	if len(pages) <= marks[len(marks)-1].page {
-		return damaged.about(title)
+		return ErrDamaged.about(title)
 	}
 
 	catalogue, _ := strconv.Atoi(string(trailer[1])) // the pattern allows only digits

@@ -174,17 +174,17 @@ func failureOf(err error) failure {
 	}
 	switch {
 	case errors.Is(err, pdferrors.ErrPassword), errors.Is(err, pdferrors.ErrSecurity):
-		return locked
+		return ErrLocked
 	case errors.Is(err, pdferrors.ErrPage), errors.Is(err, pdferrors.ErrFormat), errors.Is(err, pdferrors.ErrFile):
-		return damaged
+		return ErrDamaged
 	}
-	return tooHeavy
+	return ErrTooHeavy
 }
 
 // orDamaged is like [must] for a call that fails because of the file.
 func orDamaged[T any](v T, err error) T {
-	if err != nil && failureOf(err) != locked {
-		err = damaged
+	if err != nil && failureOf(err) != ErrLocked {
+		err = ErrDamaged
 	}
 	return must(v, err)
 }

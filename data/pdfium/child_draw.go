@@ -17,9 +17,9 @@ func (c *child) inspect(s Source) (summary Summary) {
 	d := c.open(s)
 	switch {
 	case d.pages == 0:
-		panic(damaged)
+		panic(ErrDamaged)
 	case d.pages > meeting.MaxFilePages:
-		panic(tooLong)
+		panic(ErrTooLong)
 	}
 
 	shapes := []byte(strings.Repeat("0", d.pages))

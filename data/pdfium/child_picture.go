@@ -37,9 +37,9 @@ func pictureAsPDF(file []byte) []byte {
 	config, format, err := image.DecodeConfig(bytes.NewReader(file))
 	switch {
 	case err != nil || config.Width < 1 || config.Height < 1:
-		panic(damaged)
+		panic(ErrDamaged)
 	case int64(config.Width)*int64(config.Height) > maxPixels:
-		panic(tooHeavy)
+		panic(ErrTooHeavy)
 	}
 
 	m := orientations[exif.Orientation(file)]
@@ -71,7 +71,7 @@ func pictureAsPDF(file []byte) []byte {
 
 func damagedIf(err error) error {
 	if err != nil {
-		return damaged
+		return ErrDamaged
 	}
 	return nil
 }

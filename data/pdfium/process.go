@@ -22,62 +22,51 @@ import (
 	"thuky/meeting/lang"
 )
 
-// The reasons why a file cannot be used. Every error about a file wraps one of them.
-var (
-	ErrDamaged  = errors.New("the file is damaged")
-	ErrLocked   = errors.New("the file needs a password")
-	ErrTooLong  = errors.New("the file has too many pages")
-	ErrTooHeavy = errors.New("the file needs too much memory")
-	ErrTooSlow  = errors.New("the file needs too much time")
-)
-
-// A failure is the form in which the child reports such a reason. The zero value means success.
+// A failure is the reason why a file cannot be used. The zero value means success.
 type failure int
 
+// Every error about a file wraps one of these reasons.
 const (
-	damaged failure = iota + 1
-	locked
-	tooLong
-	tooHeavy
-	tooSlow
-	notStarted
+	ErrDamaged failure = iota + 1
+	ErrLocked
+	ErrTooLong
+	ErrTooHeavy
+	ErrTooSlow
+	errNotStarted
 )
 
 func (f failure) Error() string { return f.about("the file").Error() }
 
-var failures = map[failure]struct {
-	kind     error
-	sentence lang.Text
-}{
-	damaged: {ErrDamaged, lang.Text{
+var failures = map[failure]lang.Text{
+	ErrDamaged: {
 		"Tệp “%s” bị hỏng nên không đọc được. Hãy xin lại tệp, hoặc mở rồi lưu lại thành PDF.",
 		"“%s” is damaged and cannot be read. Ask for the file again, or open it and save it as a new PDF.",
-	}},
-	locked: {ErrLocked, lang.Text{
+	},
+	ErrLocked: {
 		"Tệp “%s” có mật khẩu. Hãy mở tệp rồi lưu một bản không có mật khẩu.",
 		"“%s” needs a password. Open it and save a copy without one.",
-	}},
-	tooLong: {ErrTooLong, lang.Text{
+	},
+	ErrTooLong: {
 		"Tệp “%s” có hơn 2.000 trang. Hãy tách thành các tệp ngắn hơn.",
 		"“%s” has more than 2,000 pages. Split it into shorter files.",
-	}},
-	tooHeavy: {ErrTooHeavy, lang.Text{
+	},
+	ErrTooHeavy: {
 		"Tệp “%s” cần quá nhiều bộ nhớ. Hãy lưu một bản nhẹ hơn, hoặc mở bằng phần mềm khác.",
 		"“%s” needs too much memory. Save a simpler copy, or open it in another program.",
-	}},
-	tooSlow: {ErrTooSlow, lang.Text{
+	},
+	ErrTooSlow: {
 		"Một trang của tệp “%s” mất quá lâu để đọc. Hãy lưu một bản nhẹ hơn, hoặc mở bằng phần mềm khác.",
 		"A page of “%s” takes too long to read. Save a simpler copy, or open it in another program.",
-	}},
-	notStarted: {exec.ErrNotFound, lang.Text{
+	},
+	errNotStarted: {
 		"Chưa đọc được “%s” vì phần đọc PDF không khởi động được. Hãy đóng bớt phần mềm khác rồi thử lại.",
 		"Cannot read “%s”, because the PDF reader did not start. Close other programs, then try again.",
-	}},
+	},
 }
 
 // about returns the error that reports f for the file with the given name.
 func (f failure) about(name string) error {
-	return lang.Errorf(failures[f].kind, failures[f].sentence, fault.OneLine(name))
+	return lang.Errorf(f, failures[f], fault.OneLine(name))
 }
 
 // A Source is a PDF or a picture.
@@ -191,7 +180,7 @@ func (p *Process) call(ctx context.Context, req request, onReply func(reply) err
 
 func (p *Process) exchange(ctx context.Context, req request, onReply func(reply) error) (reply, error) {
 	if p.requests.Encode(req) != nil {
-		return reply{}, notStarted
+		return reply{}, errNotStarted
 	}
 
 	patience := p.Patience
@@ -222,9 +211,9 @@ func (p *Process) receive(ctx context.Context, patience time.Duration) (r reply,
 	case !isSpared && ctx.Err() != nil:
 		return r, ctx.Err()
 	case !isSpared:
-		return r, tooSlow
+		return r, ErrTooSlow
 	case err != nil: // the child ran out of memory
-		return r, tooHeavy
+		return r, ErrTooHeavy
 	case r.Failure != 0:
 		return r, r.Failure
 	}
@@ -242,14 +231,14 @@ func (p *Process) start() error {
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()
 	if errors.Join(err, inErr, outErr) != nil || cmd.Start() != nil {
-		return notStarted
+		return errNotStarted
 	}
 	p.cmd, p.requests, p.replies = cmd, gob.NewEncoder(in), gob.NewDecoder(out)
 
 	// The first start on a computer compiles PDFium. Nothing cancels that, or it might never finish.
 	const startPatience = 5 * time.Minute
 	if _, err := p.receive(context.Background(), startPatience); err != nil {
-		return notStarted
+		return errNotStarted
 	}
 	return nil
 }

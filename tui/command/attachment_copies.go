@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 
 	"thuky/data"
 	"thuky/data/archive"
@@ -111,7 +112,7 @@ func (c *attachmentCheck) check(m *meeting.Meeting, a meeting.Attachment) error 
 		folder, err := c.attachmentFolder(m)
 		return cmp.Or(err, folder.Check(a))
 	}
-	return attachments.CheckFrom(handover.OpenerOf(c.target, m), a)
+	return attachments.Copy(io.Discard, handover.OpenerOf(c.target, m), a)
 }
 
 // finish names the files that no meeting uses, if all were verified. It returns an error if any

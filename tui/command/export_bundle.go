@@ -15,14 +15,9 @@ import (
 // cutBundles separates the values of --paper that name a pack or a dossier from the others.
 func cutBundles(values []string) (kinds, others []string) {
 	for _, value := range values {
-		at := slices.IndexFunc(paper.BundleKinds(), func(kind string) bool {
-			file, title := paper.FileName(kind), paper.Title(kind)
-			isNamed := func(known string) bool { return export.Slug(known) == export.Slug(value) }
-			return slices.ContainsFunc(slices.Concat([]string{kind}, file[:], title[:]), isNamed)
-		})
-		if at < 0 {
+		if kind, ok := findKindAmong(paper.BundleKinds(), value); !ok {
 			others = append(others, value)
-		} else if kind := paper.BundleKinds()[at]; !slices.Contains(kinds, kind) {
+		} else if !slices.Contains(kinds, kind) {
 			kinds = append(kinds, kind)
 		}
 	}

@@ -93,13 +93,18 @@ func nearestDocumentName(value string, l lang.Lang) (nearest string) {
 // or its name on screen, in either language. It ignores case, diacritics and
 // punctuation.
 func findDocumentKind(value string) (kind string, ok bool) {
+	return findKindAmong(export.Papers(), value)
+}
+
+// findKindAmong is like findDocumentKind for the given types of document or bundle.
+func findKindAmong(kinds []string, value string) (kind string, ok bool) {
 	slug := export.Slug(value)
 	matches := func(known string) bool { return slug != "" && export.Slug(known) == slug }
-	if i := slices.IndexFunc(export.Papers(), matches); i >= 0 {
-		return export.Papers()[i], true
+	if i := slices.IndexFunc(kinds, matches); i >= 0 {
+		return kinds[i], true
 	}
 	for _, nameOf := range []func(string) lang.Text{paper.FileName, paper.Title} {
-		for _, kind := range export.Papers() {
+		for _, kind := range kinds {
 			translations := nameOf(kind)
 			if slices.ContainsFunc(translations[:], matches) {
 				return kind, true

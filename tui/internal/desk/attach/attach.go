@@ -2,7 +2,8 @@
 //
 // She answers first, and the files are then copied in the background, so that no key waits for one.
 //
-// Its tests are in tui/internal/story/procedure/attachments_test.go and tui/command/attachments_test.go.
+// Most of its tests are in tui/internal/story/procedure/attachments_test.go and
+// tui/command/attachments_test.go.
 package attach
 
 import (
@@ -61,11 +62,14 @@ type job struct {
 func (d *Desk) start(wishes ...wish) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		j := job{meetingID: c.MeetingID, wishes: wishes}
-		d.copying++
-		return request.Batch{ui.Notify{Text: c.T(text.AttachCopying)}, request.Background(func() tea.Msg {
+		store := request.Background(func() tea.Msg {
 			j.stored = d.files.StoreFiles(slice.Map(wishes, func(w wish) string { return w.path }))
 			return request.Call(func() { d.copying, d.copied = d.copying-1, append(d.copied, j) })
-		})}
+		})
+		return request.UnlessReplaying(func() request.Request {
+			d.copying++
+			return request.Batch{ui.Notify{Text: c.T(text.AttachCopying)}, store}
+		})
 	}
 }
 

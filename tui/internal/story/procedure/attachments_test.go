@@ -3,6 +3,7 @@ package procedure_test
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -66,13 +67,17 @@ func TestAttach_NoKeyWaitsForCopy(t *testing.T) {
 	wantTitles(s, "trình chiếu")
 }
 
-func TestQuit_WarnsOfFileThatIsBeingCopied(t *testing.T) {
+func TestQuit_WarnsOfFileThatIsNotRecordedYet(t *testing.T) {
 	s := story.Open(t, story.Created(3))
 	openPath(s, story.SlidesFile).Press("enter")
 	s.HoldCommands()
-	s.Press("enter", "ctrl+q").WantWrapped(text.QuitAttaching[0])
+	s.Press("enter", "ctrl+q")
+	for !strings.Contains(s.Screen(), text.QuitQuestion[0]) && s.RunNextHeld() { // the key waits for a draft to save
+		wantTitles(s)
+	}
+	s.WantWrapped(text.QuitAttaching[0])
 
-	s.Press("esc").ReleaseCommands()
+	s.ReleaseCommands()
 	wantTitles(s, "trình chiếu")
 	s.Press("ctrl+q").WantWrapped(text.QuitLine[0])
 }

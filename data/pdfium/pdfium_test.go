@@ -294,7 +294,8 @@ func TestInspect_NoticesHiddenLayer(t *testing.T) {
 		"all shown":      {fixture.LayeredPDF("/ON[5 0 R]/OFF [ ]", ""), false},
 		"no layers":      {fixture.OnePagePDF("/Switch/OFF", "", ""), false},
 	} {
-		if summary, err := p.Inspect(t.Context(), save(t, "a.pdf", c.file)); err != nil || summary.HidesLayers != c.want {
+		summary, err := p.Inspect(t.Context(), save(t, "a.pdf", c.file))
+		if err != nil || summary.HidesLayers != c.want {
 			t.Errorf("%s gives %+v, %v", name, summary, err)
 		}
 	}

@@ -91,18 +91,28 @@ func (e *Editor) WithEditUndoableLikeTyping(c *ui.Context, saveRequest ui.Record
 	e.formEdit = saveRequest.Bodies[0]
 	current := e.buffer.MinutesEntryAtCursor()
 	awaitsText := e.editing && current.Section == saveRequest.TypedIn && e.buffer.TypedParagraphAtCursor() == ""
+	endsLine := writesNameLine(e.formEdit) && (!e.editing || awaitsText || e.buffer.IsOnBlankLine())
 	reload := func(c *ui.Context) request.Request {
 		e.reloadMinutes(&c.Snapshot)
-		if awaitsText || !e.editing { // otherwise the next line would go above the new text
+		switch {
+		case endsLine: // otherwise the next line would join it, or go above it
 			e.buffer.GoToSection(saveRequest.TypedIn)
-		}
-		if awaitsText {
+			e.buffer.GoToBlankLine()
+		case awaitsText: // otherwise the cursor's blank line stays above the new text
+			e.buffer.GoToSection(saveRequest.TypedIn)
 			e.buffer.StartNewLineIfAtSentenceEnd()
 		}
 		return nil
 	}
 	saveRequest.Then = request.Batch{ui.WithContext(reload), saveRequest.Then}
 	return saveRequest
+}
+
+// writesNameLine reports whether b adds a [meeting.NameLine] to the minutes.
+func writesNameLine(b meeting.Body) bool {
+	edit, _ := b.(meeting.MinutesEdited)
+	isNameLine := func(e meeting.EntryEdit) bool { return e.Key.IsNameLine() && e.Lines != nil }
+	return slices.ContainsFunc(edit.Entries, isNameLine)
 }
 
 // addFormEditToUndoHistory lets the editor undo a change to the minutes that

@@ -54,6 +54,10 @@ func TestNameLines_LaterTextGoesBelow(t *testing.T) {
 	s := typeLines(newSitting(t, "club", debateItem).open(), before)
 	typeLines(s.Press("f2"), "add speaker", question, reply)
 	wantTypedLines(typeLines(s, "That was enough."), before, question, reply, "That was enough.")
+
+	s = typeLines(newSitting(t, "club", debateItem).open(), before).Press("esc").Show(ui.SpeakersScreen)
+	typeLines(typeLines(s, question).Press("esc").Show(ui.MinutesScreen), reply)
+	wantTypedLines(s, before, question, reply)
 }
 
 func TestNameLines_FirstNomineeStaysAboveRemark(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/slice"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 var (
@@ -60,7 +61,11 @@ func TestAttach_NoKeyWaitsForCopy(t *testing.T) {
 	openPath(s, story.SlidesFile).Press("enter")
 	s.HoldCommands()
 	s.Press("enter", "f2")
-	s.WantText(text.MenuAgenda)
+	isInMenu := func() bool { return dialog.TraitsOf(s.App.Controls().Dialog()).IsMenu }
+	for !isInMenu() && s.RunNextHeld() { // the key waits for a draft to save
+		wantTitles(s)
+	}
+	s.Assert(isInMenu(), "F2 has not opened the menu")
 	wantTitles(s)
 
 	s.ReleaseCommands()

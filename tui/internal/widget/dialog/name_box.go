@@ -99,7 +99,7 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	}
 	rows, isQuoted := p.readingRows(f, typed), p.reading.Choices == nil
 	r.Rows = slices.DeleteFunc(slices.Clone(rows), func(o Option) bool { return o.IsNewName })
-	if m.Fit == who.Similar && len(r.Rows) == 1 {
+	if (m.By == who.ByTypo || m.Fit == who.Similar) && len(r.Rows) == 1 {
 		r.Prompt = f.T(text.NameMayBeMisspelt, r.Rows[0].Label)
 	}
 	if len(r.Rows) == 0 {

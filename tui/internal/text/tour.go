@@ -84,7 +84,7 @@ var (
 	TourNeedsPapers    = lang.Text{"bài này nhập từng phiếu kín", "the tour needs ballot papers, entered one by one"}
 	TourIssues         = lang.Text{"mỗi đơn vị nhận một phiếu", "each department gets a ballot paper"}
 	TourShowsSlide     = lang.Text{"xem màn hình kiểm phiếu chiếu cho cả phòng", "you see the count as the room does"}
-	TourEntersRest     = lang.Text{"máy nhập nốt các phiếu", "thuky enters the other papers"}
+	TourEntersRest     = lang.Text{"máy nhập nốt các phiếu", "thuky enters the rest for you"}
 	TourChecksResult   = lang.Text{"đã đủ phiếu, hãy xem kết quả", "every ballot paper is in, so check the result"}
 	TourDeclares       = lang.Text{"công bố kết quả", "this declares the result"}
 	TourReveals        = lang.Text{"các đơn vị được chọn lần lượt hiện ra", "the winners appear one by one"}

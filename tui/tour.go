@@ -29,6 +29,7 @@ func (a *App) tourTips(c *ui.Context) []string {
 		return tour.Focus{
 			Dialog: top, Step: a.stepOf(top), Next: a.nextDue(c), Screen: a.screens.Index,
 			Election: a.screens.Nominations.Selection(c), Vote: ui.OrZero(a.screens.ShownVote(c.Meeting)).ID,
+			CanLeave:    a.opts.Demo,
 			HasLine:     a.line.Gathered() != "",
 			ShowsSlide:  a.screens.IsConsoleCovered(),
 			IsExporting: top != nil && a.openerOf(top).action.Command == text.ExportName,

@@ -118,6 +118,8 @@ func TestTour_RecoversFromStraying(t *testing.T) {
 		{"f1"},
 		{"f9"},
 		{"f3"},
+		{"right"},
+		{"f6"},
 		{"tab"},
 		{"f7"},
 		{"esc", "ctrl+z", "ctrl+z"},
@@ -125,8 +127,12 @@ func TestTour_RecoversFromStraying(t *testing.T) {
 		{"x", "y", "z", "enter"},
 		{"restart"},
 	}
+	steps := make([]int, 21)
+	for i := range steps {
+		steps[i] = i
+	}
 	for i, first := range seeded.Sample(strays) {
-		for at := i % 3; at < 21; at += 3 {
+		for _, at := range seeded.Sample(steps) {
 			l, second := lang.Lang(at%2), strays[(i+at)%len(strays)]
 			t.Run(fmt.Sprint(l, at, first, second), func(t *testing.T) {
 				t.Parallel()
@@ -166,6 +172,27 @@ func TestTour_AcceptsOtherNominees(t *testing.T) {
 	if got := len(m.Elections[0].Nominees); got != 5 {
 		t.Errorf("there are %d nominees", got)
 	}
+}
+
+func TestTour_SpacesNumbersOfTenCandidates(t *testing.T) {
+	t.Parallel()
+	n := startTour(t, lang.English)
+	n.followTableRow("`civil↵` `planning↵` `DIL↵` `general↵` `emulation↵` `criminal↵` `personnel↵` `inspectorate↵`")
+	n.followTableRow("`office of the ministry↵` `party committee↵`")
+	n.finish()
+	if !slices.Contains(n.typed, "1 2 3 5") {
+		t.Errorf("the tips say to type %q", n.typed)
+	}
+}
+
+func TestTour_ReturnsToSkippedVote(t *testing.T) {
+	t.Parallel()
+	n := startTour(t, lang.English)
+	for !strings.Contains(n.term.Screen(), "opens the secret ballot") {
+		n.followTip()
+	}
+	n.term.Press("f3")
+	n.finish()
 }
 
 func TestTour_CanBeHiddenAndNeedsItsFlag(t *testing.T) {

@@ -7,7 +7,6 @@
 package tour
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -16,24 +15,21 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/due"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
-	"thuky/tui/internal/widget/request"
 )
 
 // DraftKey is the key of the draft that holds a [Tour].
 const DraftKey = "tour"
 
-// samplePapers holds the numbers of the candidates for whom each ballot paper votes.
-var samplePapers = strings.Fields("1235 1235 2345 1235 123 235 1235 1235 1234 1234 1245 1235")
-
-// typedPapers is how many of them the tips ask the newcomer to type.
-const typedPapers = 3
+// The tips ask the newcomer to type this many nominees and ballot papers. A command enters the rest.
+const (
+	typedNominees = 2
+	typedPapers   = 3
+)
 
 // A Tour holds the little that the record cannot say. The zero value shows nothing, as in a real meeting.
 type Tour struct {
@@ -66,7 +62,7 @@ func (t *Tour) Draft() string {
 // IsAtStart reports whether t is under way, and m has no event of the newcomer's yet.
 func (t *Tour) IsAtStart(m *meeting.Meeting) bool { return t.start != 0 && m.Head().Seq == t.start }
 
-// NoteExport notes that the documents of m have just been exported.
+// NoteExport notes that the minutes of m have just been exported.
 func (t *Tour) NoteExport(m *meeting.Meeting) {
 	if t.start != 0 && len(m.Elections) > 0 {
 		t.exportedAfter = ui.OrZero(declaredRound(m)).ID
@@ -92,6 +88,7 @@ type Focus struct {
 	// ShowsSlide is true if the room's slide covers the console.
 	ShowsSlide  bool
 	IsExporting bool // the dialog starts an export
+	CanLeave    bool // the demo has a database of its own
 	HasLine     bool // letters have been typed outside any field
 }
 
@@ -101,11 +98,14 @@ func (t *Tour) Tips(c *ui.Context, focus func() Focus) []string {
 		return nil
 	}
 
-	tip := t.tip(c, focus())
-	if t.IsAtStart(c.Meeting) {
-		return []string{c.T(text.TourWelcome), tip}
+	f := focus()
+	switch {
+	case !t.IsAtStart(c.Meeting):
+		return []string{t.tip(c, f)}
+	case dialog.TraitsOf(f.Dialog).IsMenu && f.Screen == ui.NominationsScreen:
+		return []string{c.T(text.TourPress, "Esc", c.T(text.TourLeavesMenu))}
 	}
-	return []string{tip}
+	return []string{c.T(text.TourWelcome), t.tip(c, f)}
 }
 
 // tip says what to do next, and why.
@@ -128,7 +128,7 @@ func (t *Tour) tip(c *ui.Context, f Focus) string {
 func press(c *ui.Context, f Focus, key string, why lang.Text) string {
 	if f.Dialog != nil {
 		key, why = "Esc", text.TourCloses
-	} else if f.HasLine && key == "F4" {
+	} else if f.HasLine && (key == "F4" || key == "Enter") {
 		key, why = "Esc", text.TourClearsLine
 	}
 	return c.T(text.TourPress, key, c.T(why))
@@ -150,132 +150,83 @@ func tipBeforeVote(c *ui.Context, f Focus, e *meeting.Election) string {
 	isInBox := dialog.TraitsOf(f.Dialog).NameBox.List == meeting.NameList(e.ID)
 	isOnList := f.Dialog == nil && f.Screen == ui.NominationsScreen && f.Election == e.ID
 	ballot := slices.Index(m.Items, m.Item(m.ItemForElection(e.ID)))
-	nominee, why := nextNominee(c, e)
+	missing, running := missingNominees(c, e), slices.Index(m.Items, m.RunningItem())
+	hasPassedVote := e.Closed && running == ballot && f.Next.Election != e
 
 	switch {
 	case len(c.NameLines()) > 0 && f.Dialog == nil, len(c.NameLines()) > 0 && isInBox:
 		return c.T(text.TourPress, "Shift+F4", c.T(text.TourAsksAboutLine))
 	case len(c.NameLines()) > 0 && f.Dialog.Traits().IsOneOff:
 		return c.T(text.TourPress, "Del", c.T(text.TourDeletesLine))
-	case m.Phase() == meeting.Ended, slices.Index(m.Items, m.RunningItem()) > ballot, m.IsPostponed(e),
-		m.Vacancy(e) != nil:
+	case m.Phase() == meeting.Ended, running > ballot, m.IsPostponed(e), m.Vacancy(e) != nil:
 		return press(c, f, "Ctrl+Z", text.TourUndoes)
-	case nominee != "" && (isInBox || isOnList):
-		return c.T(text.TourType, nominee, c.T(why))
-	case nominee != "":
-		return search(c, f, text.TourFindNominate, text.TourReturnsToNames)
+	case missing != nil && len(m.Candidates(e)) >= typedNominees:
+		if isInBox {
+			f.Dialog = nil // the menu opens from it
+		}
+		return search(c, f, text.TourFindRest, text.TourNominatesRest)
+	case missing != nil && (isInBox || isOnList):
+		return c.T(text.TourType, missing[0].Typed[c.Locale.Lang()], c.T(missing[0].Why))
 	case isInBox:
 		return c.T(text.TourPress, "F4", c.T(text.TourClosesList))
-	case f.Step.Duty == due.OpenVote, f.Step.Duty == due.DeclareElected:
+	case missing == nil && (f.Step.Duty == due.OpenVote || f.Step.Duty == due.DeclareElected):
 		return c.T(text.TourPress, "F4", c.T(text.TourOpensBallot))
+	case missing != nil, hasPassedVote:
+		return search(c, f, text.TourFindReturn, text.TourReturns)
 	}
 	return press(c, f, "F4", text.TourTakesStep)
 }
 
-// nextNominee returns the words that find a further sample nominee for e, and what they teach. It returns ""
-// if e has enough nominees, or takes no more.
-func nextNominee(c *ui.Context, e *meeting.Election) (typed string, why lang.Text) {
-	m := c.Meeting
-	if e.Closed || len(m.Candidates(e)) >= len(text.TourNominees) {
-		return "", why
-	}
-
-	for _, sample := range text.TourNominees {
-		stands := func(x meeting.Candidate) bool { return name.Match(x.Name, sample.Finds[c.Locale.Lang()]) }
-		if !slices.ContainsFunc(m.Candidates(e), stands) {
-			return sample.Typed[c.Locale.Lang()], sample.Why
-		}
-	}
-	return "", why
-}
-
 func tipForCount(c *ui.Context, f Focus, r *meeting.Round) string {
-	entered := len(r.Papers)
+	entered, isOnVote := len(r.Papers), f.Screen == ui.VoteScreen && f.Vote == r.ID
+	isComplete := r.Issued != nil && entered >= *r.Issued
 	switch {
 	case r.Method != meeting.SecretPapers:
 		return press(c, f, "Ctrl+Z", text.TourNeedsPapers)
 	case f.Step.Duty == due.IssuePapers:
 		return c.T(text.TourType, strconv.Itoa(len(samplePapers)), c.T(text.TourIssues))
-	case f.Next.Duty == due.DeclareResult && dialog.TraitsOf(f.Dialog).IsQuestion:
-		return c.T(text.TourPress, "Enter", c.T(text.TourDeclares))
-	case f.Next.Duty == due.DeclareResult:
-		return press(c, f, "F4", text.TourChecksResult)
-	case f.Next.Duty == due.IssuePapers, f.Screen != ui.VoteScreen, f.Vote != r.ID:
+	case f.Next.Duty == due.IssuePapers:
 		return press(c, f, "F4", text.TourTakesStep)
+	case !isOnVote:
+		return search(c, f, text.TourFindReturn, text.TourReturns)
+	case isComplete && dialog.TraitsOf(f.Dialog).IsQuestion:
+		return c.T(text.TourPress, "F4", c.T(text.TourDeclares))
+	case isComplete:
+		return press(c, f, "Enter", text.TourChecksResult)
 	case !f.ShowsSlide && entered == 0:
 		return press(c, f, "F9", text.TourShowsSlide)
-	case entered >= typedPapers:
-		return search(c, f, text.TourFindPapers, text.TourEntersRest)
+	case entered >= typedPapers && r.Issued != nil:
+		return search(c, f, text.TourFindRest, text.TourEntersRest)
 	case f.Dialog != nil:
 		return press(c, f, "", text.TourCloses)
 	}
-	return c.T(text.TourType, samplePaper(r, entered), c.T(text.TourPapers[entered]))
-}
 
-// samplePaper returns the sample ballot paper with the given index, without any numbers that r lacks.
-func samplePaper(r *meeting.Round, index int) string {
-	paper := strings.Map(func(digit rune) rune {
-		if int(digit-'0') > len(r.Candidates) {
-			return -1
-		}
-		return digit
-	}, samplePapers[index%len(samplePapers)])
-	return cmp.Or(paper, "1")
+	const mostWithoutSpaces = 9 // candidates
+	typed := samplePaper(r, entered)
+	if len(r.Candidates) > mostWithoutSpaces {
+		typed = strings.Join(strings.Split(typed, ""), " ")
+	}
+	return c.T(text.TourType, typed, c.T(text.TourPapers[entered%typedPapers]))
 }
 
 func (t *Tour) tipAfterResult(c *ui.Context, f Focus, r *meeting.Round) string {
 	_, hasWinner := vote.RevealAction(c, r)
+	top := dialog.TraitsOf(f.Dialog)
 	switch {
 	case hasWinner && f.ShowsSlide && f.Screen == ui.VoteScreen:
 		return press(c, f, "Enter", text.TourReveals)
-	case t.exportedAfter == r.ID:
-		return search(c, f, text.TourFindOwn, text.TourEnds)
+	case f.IsExporting && t.exportedAfter != r.ID:
+		return c.T(text.TourPress, "Enter", c.T(text.TourWrites))
+	case t.exportedAfter == r.ID && top.IsList && !top.IsMenu:
+		return c.T(text.TourPress, "Esc", c.T(text.TourOpensPDF))
 	case t.shownAfter != r.ID && len(roomview.ShowableAttachments(c.Meeting)) > 0:
 		return search(c, f, text.TourFindSlides, text.TourShowsPage)
-	case f.IsExporting:
-		return c.T(text.TourPress, "Enter", c.T(text.TourWrites))
+	case t.exportedAfter == r.ID && f.CanLeave:
+		return search(c, f, text.TourFindOwn, text.TourEnds)
+	case t.exportedAfter == r.ID:
+		return search(c, f, text.TourFindHome, text.TourEnds)
 	case f.ShowsSlide:
 		return press(c, f, "F9", text.TourLeavesSlide)
 	}
 	return press(c, f, "F7", text.TourExports)
-}
-
-// Actions returns the commands of the tour, or nil if there is none. showSlide makes the slide cover the console.
-func (t *Tour) Actions(c *ui.Context, showSlide request.Request) []ui.Action {
-	if t.start == 0 || len(c.Meeting.Elections) == 0 {
-		return nil
-	}
-
-	toggle := ui.RequestAction(text.TourHide, request.Call(func() { t.isHidden = !t.isHidden }))
-	if t.isHidden {
-		toggle.Command = text.TourShow
-	}
-	actions := []ui.Action{toggle}
-
-	r := ui.OrZero(c.Meeting.LastRound(c.Meeting.Elections[0]))
-	if rest := remainingPapers(&r); rest != nil {
-		actions = append(actions, ui.RequestAction(text.TourEnterPapers, ui.RecordOf(meeting.AsOneAction(rest...)...)))
-	}
-	if files := roomview.ShowableAttachments(c.Meeting); len(files) > 0 {
-		note := request.Call(func() { t.shownAfter = ui.OrZero(declaredRound(c.Meeting)).ID })
-		show := request.Batch{note, showSlide, ui.ShowText{Scene: roomview.FileScene(files[0].ID)}}
-		actions = append(actions, ui.RequestAction(text.TourShowSlides, show))
-	}
-	return actions
-}
-
-// remainingPapers returns the payloads that enter a sample for each ballot paper that r still awaits.
-func remainingPapers(r *meeting.Round) (bodies []meeting.Body) {
-	if r.State != meeting.Open || r.Method != meeting.SecretPapers || r.Issued == nil {
-		return nil
-	}
-
-	for index := len(r.Papers); index < *r.Issued; index++ {
-		marks := slices.Repeat(tally.Marks{tally.None}, len(r.Candidates))
-		for _, digit := range samplePaper(r, index) {
-			marks[digit-'1'] = tally.Agree
-		}
-		bodies = append(bodies, meeting.PaperSealed{Round: r.ID, Marks: marks})
-	}
-	return bodies
 }

@@ -45,7 +45,7 @@ func (n *newcomer) followTip() {
 	if tip == nil || len(n.pressed) > 100 {
 		n.t.Fatalf("after %q, no tip leads on:\n%s", n.pressed, n.term.Screen())
 	}
-	if !strings.HasSuffix(strings.TrimRight(n.lineWith("» "), " F9"), ".") {
+	if !strings.HasSuffix(strings.TrimSpace(n.lineWith("» ")), ".") {
 		n.t.Errorf("the tip does not fit on one line:\n%s", n.term.Screen())
 	}
 

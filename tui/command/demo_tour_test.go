@@ -144,6 +144,9 @@ func TestTour_RecoversFromStraying(t *testing.T) {
 				n.followTip()
 				n.stray(l, second)
 				n.hasSeenCount = true // she may have left the slide herself
+				if at == 0 && slices.Contains(first, "ctrl+z") { // that has undone the attaching
+					n.hasSeenPage = true
+				}
 				n.finish()
 			})
 		}
@@ -155,6 +158,7 @@ func (n *newcomer) stray(l lang.Lang, keys []string) {
 	switch {
 	case n.isDone:
 	case keys[0] == "restart":
+		n.term.Press("ctrl+q")
 		n.openDemo(l, demoOptions{kind: "year-end"})
 	default:
 		n.term.Press(keys...)

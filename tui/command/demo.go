@@ -57,8 +57,8 @@ func (p *program) demoCommand() *cobra.Command {
 	c.Flags().BoolVar(&flags.again, "again", false,
 		p.translate(lang.Text{"làm lại từ đầu", "restart the demo"}))
 	c.Flags().BoolVar(&flags.nominations, "nominations", false, p.translate(lang.Text{
-		"làm lại từ phần đề cử, có hướng dẫn (mặc định: hội nghị năm 2020)",
-		"restart at the nominations, with tips (default: the conference)",
+		"làm lại từ phần đề cử (mặc định: hội nghị năm 2020, có hướng dẫn)",
+		"restart at the nominations (default: the conference, with tips)",
 	}))
 	return c
 }

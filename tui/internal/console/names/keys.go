@@ -72,7 +72,8 @@ func (a *Asker) Handle(c *Context, msg tea.Msg) (_ request.Request, used bool) {
 		c.Dialogs.Close(top)
 		return request.Batch{request.ForwardKey{Key: key}, ui.OpenDialog{Dialog: top}}, true
 	}
-	if box.List == "" || !endsLine(pressed) {
+	leadsToField := pressed == "tab" && box.List == meeting.TellerList // the form keeps the line
+	if box.List == "" || !endsLine(pressed) || leadsToField {
 		return nil, false
 	}
 	typed, reads := dialog.LineOf(top, true)

@@ -167,7 +167,7 @@ func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
 	c, e := withListOpen(c, l.List)
 	switch {
 	case e != nil:
-		picker = nominations.NomineePickerAfter(c.About(e), e, nomineesBefore(c, l))
+		return readNominees(c.About(e), e, l)
 	case l.List == meeting.TellerList:
 		picker = attendance.TellerPicker(c, isHead(l), l.Text)
 	case l.List == meeting.GuestList:
@@ -178,6 +178,23 @@ func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
 		picker = speakers.Picker(c)
 	}
 	return picker.ReadNames(c.Frame, l.Text)
+}
+
+// readNominees returns the nominees for e that l may be. If l has other words, or was typed after Tab, it may also
+// name the proposer of the nominee before it.
+func readNominees(c *ui.Context, e *meeting.Election, l meeting.NameLine) dialog.NameReadings {
+	before := nomineesBefore(c, l)
+	r := nominations.NomineePickerAfter(c, e, before).ReadNames(c.Frame, l.Text)
+	if r.IsOnlyNames && !l.IsStray {
+		return r
+	}
+
+	for _, row := range nominations.ProposerRows(c, e, before, l.Text) {
+		if !slices.ContainsFunc(r.Rows, func(o dialog.Option) bool { return o.Label == row.Label }) {
+			r.Rows = append(r.Rows, row)
+		}
+	}
+	return r
 }
 
 // withListOpen returns c as it would be if list, which may have been closed, were open. It also returns the

@@ -86,3 +86,29 @@ func TestNameLines_AnswerOutlastsClearedRehearsal(t *testing.T) {
 	s.Show(ui.AgendaScreen).Choose(text.ClearRehearsal).Press("ctrl+y")
 	s.Assert(s.M().Phase() != meeting.Running && !slices.Contains(typedLines(s), "Tandy"), "it has not been cleared")
 }
+
+func TestNameLines_MisspeltSurnameAfterTitleIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Mr Marhs")
+	s.WantWrapped("Did you mean Cyril Marsh? Press ↓ to choose it, or Ctrl+Y to keep yours.")
+	wantNominees(typeLines(s.Press("down", "enter"), "Mr Oakley"), "@Cyril Marsh + Mr Oakley")
+}
+
+func TestNameLines_AnyWordsMayNameProposer(t *testing.T) {
+	t.Parallel()
+	const typed = "do ông Bảo giới thiệu"
+	s := typeLines(atNomineePicker(t, "school"), "khoi", typed, "Lê Văn Dũng")
+	wantNominees(settle(s, map[string]string{typed: "Tạ Minh Khôi"}), "@Tạ Minh Khôi < Trần Quốc Bảo + @Lê Văn Dũng")
+	wantTypedLines(s)
+
+	s = typeLines(atNomineePicker(t, "club").Press("Tandy", "tab"), "Gus Pike")
+	wantNominees(settle(s, map[string]string{"Tandy": "June Tandy", "Gus Pike": "June Tandy"}), "@June Tandy < Gus Pike")
+}
+
+func TestNameLines_TabKeepsTellersLineInForm(t *testing.T) {
+	t.Parallel()
+	s := typeLines(newSitting(t, "club", electionItem).open().Press("f2"), "add head teller")
+	s.Press("Tandy", "tab", "Auditor")
+	wantTypedLines(s)
+	s.Want("Tandy", "Auditor")
+}

@@ -62,7 +62,7 @@ func IsSureName(d Dialog, l Line, isEnter bool) bool {
 // fitsAfterTitle reports whether m is a title and a part of a listed name, as "bà Tuyết" and "Mr Pike" are.
 func fitsAfterTitle(m who.Match) bool {
 	mayFit := who.Related <= m.Fit && m.Fit <= who.Likely
-	return mayFit && m.HasTitle && !m.IsWhole && m.Entries[0].IsInMeeting
+	return m.Near != nil || (mayFit && m.HasTitle && !m.IsWhole && m.Entries[0].IsInMeeting)
 }
 
 // NameReadings holds the ways in which a picker could record a line.
@@ -85,7 +85,7 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 		p.names.directory.IsOnlyNames(typed)
 	m := p.names.directory.Find(typed)
 	r.IsOneName, r.Parts = m.Fit != who.None || p.findsListed(), p.namesListedIn(typed)
-	if fitsAfterTitle(m) && m.Fit != who.Related {
+	if fitsAfterTitle(m) && m.Fit > who.Related {
 		r.Guess = cmp.Or(m.Only(who.Possible), &who.Entry{}).Name
 	} else if len(p.shown) > 0 && !p.mustChoose() {
 		if !p.enterChooses() || p.isInDoubt() {
@@ -99,11 +99,14 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	}
 	rows, isQuoted := p.readingRows(f, typed), p.reading.Choices == nil
 	r.Rows = slices.DeleteFunc(slices.Clone(rows), func(o Option) bool { return o.IsNewName })
-	if (m.By == who.ByTypo || m.Fit == who.Similar) && len(r.Rows) == 1 {
-		r.Prompt = f.T(text.NameMayBeMisspelt, r.Rows[0].Label)
-	}
 	if len(r.Rows) == 0 {
-		r.Rows = p.withRowsOf(f, nil, slices.Concat(m.Entries, m.Holders), typed)
+		r.Rows = p.withRowsOf(f, nil, slices.Concat(m.Entries, m.Holders, m.Near), typed)
+	}
+	if isMisspelt := m.By == who.ByTypo || m.Fit == who.Similar || m.Near != nil; isMisspelt && len(r.Rows) == 1 {
+		r.Prompt = f.T(text.PickNearly, r.Rows[0].Label)
+		if r.Guess == r.Rows[0].Label {
+			r.Prompt = f.T(text.NameMayBeMisspelt, r.Guess)
+		}
 	}
 	if len(r.Rows) == 0 {
 		r.Rows = p.rowsForWordsOf(f, typed)

@@ -54,7 +54,7 @@ func (r Record) Papers(m *meeting.Meeting) []Paper {
 // slideBlocks returns what follows the title of the sample slides: a table, and two further pages.
 func slideBlocks(l lang.Lang) []document.Block {
 	var columns []document.Column
-	for _, title := range []lang.Text{{"Quý", "Quarter"}, {"Sáng kiến", "New ideas"}, {"Hoạt động chung", "Joint events"}} {
+	for _, title := range []lang.Text{{"Quý", "Quarter"}, {"Sáng kiến", "New ideas"}, {"Hoạt động", "Joint events"}} {
 		columns = append(columns, document.Column{Title: title[l], Align: document.Center})
 	}
 	rows := [][]string{{"1", "14", "2"}, {"2", "19", "1"}, {"3", "23", "3"}, {"4", "31", "2"}}

@@ -102,7 +102,8 @@ func TestNameLines_AnyWordsMayNameProposer(t *testing.T) {
 	wantTypedLines(s)
 
 	s = typeLines(atNomineePicker(t, "club").Press("Tandy", "tab"), "Gus Pike")
-	wantNominees(settle(s, map[string]string{"Tandy": "June Tandy", "Gus Pike": "June Tandy"}), "@June Tandy < Gus Pike")
+	settle(s, map[string]string{"Tandy": "June Tandy", "Gus Pike": "June Tandy"})
+	wantNominees(s, "@June Tandy < Gus Pike")
 }
 
 func TestNameLines_TabKeepsTellersLineInForm(t *testing.T) {

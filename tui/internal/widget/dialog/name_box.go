@@ -61,8 +61,8 @@ func IsSureName(d Dialog, l Line, isEnter bool) bool {
 
 // fitsAfterTitle reports whether m is a title and a part of a listed name, as "bà Tuyết" and "Mr Pike" are.
 func fitsAfterTitle(m who.Match) bool {
-	mayFit := who.Related <= m.Fit && m.Fit <= who.Likely
-	return m.Near != nil || (mayFit && m.HasTitle && !m.IsWhole && m.Entries[0].IsInMeeting)
+	mayFit := who.Related <= m.Fit && m.Fit <= who.Likely && m.Entries[0].IsInMeeting
+	return m.Near != nil || (mayFit && m.HasTitle && !m.IsWhole)
 }
 
 // NameReadings holds the ways in which a picker could record a line.

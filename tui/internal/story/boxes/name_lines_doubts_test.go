@@ -11,10 +11,11 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestNameLines_RelativesTitleIsAskedAbout(t *testing.T) {
+func TestNameLines_RelativeIsNominatedAsTyped(t *testing.T) {
 	t.Parallel()
-	s := typeLines(atNomineePicker(t, "club"), "Mrs Frost", "Mrs Marsh").Press("ctrl+y")
-	wantNominees(settle(s, map[string]string{"Mrs Frost": "Diana Frost"}), "@Diana Frost + Mrs Marsh")
+	s := typeLines(atNomineePicker(t, "club"), "Mrs. Marsh", "flora")
+	wantNominees(s, "Mrs. Marsh + @Flora Wren")
+	wantTypedLines(s)
 }
 
 func TestNameLines_OfficeOffersItsHolder(t *testing.T) {

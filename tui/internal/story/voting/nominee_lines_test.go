@@ -214,7 +214,7 @@ func TestNomineePicker_ProposerDoesNotSwallowNextNominee(t *testing.T) {
 }
 
 func TestNomineePicker_SaysThatOutsiderResemblesMember(t *testing.T) {
-	s := typeLines(openSitting(t, electionSitting(t, lang.English)).Press("f4"), "Mrs Marsh").Press("ctrl+y")
+	s := typeLines(openSitting(t, electionSitting(t, lang.English)).Press("f4"), "Mrs Marsh")
 	s.Want("not as the member Dev Marsh")
 }
 

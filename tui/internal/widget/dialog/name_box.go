@@ -61,7 +61,7 @@ func IsSureName(d Dialog, l Line, isEnter bool) bool {
 
 // fitsAfterTitle reports whether m is a title and a part of a listed name, as "bà Tuyết" and "Mr Pike" are.
 func fitsAfterTitle(m who.Match) bool {
-	mayFit := who.Related <= m.Fit && m.Fit <= who.Likely && m.Entries[0].IsInMeeting
+	mayFit := (m.Fit == who.Possible || m.Fit == who.Likely) && m.Entries[0].IsInMeeting
 	return m.Near != nil || (mayFit && m.HasTitle && !m.IsWhole)
 }
 
@@ -85,7 +85,7 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 		p.names.directory.IsOnlyNames(typed)
 	m := p.names.directory.Find(typed)
 	r.IsOneName, r.Parts = m.Fit != who.None || p.findsListed(), p.namesListedIn(typed)
-	if fitsAfterTitle(m) && m.Fit > who.Related {
+	if fitsAfterTitle(m) && m.Near == nil {
 		r.Guess = cmp.Or(m.Only(who.Possible), &who.Entry{}).Name
 	} else if len(p.shown) > 0 && !p.mustChoose() {
 		if !p.enterChooses() || p.isInDoubt() {

@@ -183,14 +183,13 @@ func TestHandOver_BringsOnlyCurrentAttachments(t *testing.T) {
 }
 
 // keepScanAsEarlierRelease records a scan of the signed minutes, and saves it among the exports.
-func keepScanAsEarlierRelease(t *testing.T, be Backend, id string) meeting.SignedCopyKept {
+func keepScanAsEarlierRelease(t *testing.T, be Backend, id string) {
 	t.Helper()
 	const sumOfSigned = "4a3cdfae6f291c8f544daea5b72905cf9e74c1ed427d831ad0d7ca00c73c794d"
 	kept := meeting.SignedCopyKept{File: "signed-minutes-4a3cdfae.pdf", Sum: sumOfSigned}
 	folder := be.createMeetingFolder(folded(t, be, id))
 	writeFile(t, filepath.Join(folder, kept.File), []byte("signed"))
 	appendTo(t, be, id, kept)
-	return kept
 }
 
 // scanOf returns the content of the signed copy of the minutes of the meeting id.

@@ -143,7 +143,7 @@ func TestTour_RecoversFromStraying(t *testing.T) {
 				n.stray(l, first)
 				n.followTip()
 				n.stray(l, second)
-				n.hasSeenCount = true // she may have left the slide herself
+				n.hasSeenCount = true                            // she may have left the slide herself
 				if at == 0 && slices.Contains(first, "ctrl+z") { // that has undone the attaching
 					n.hasSeenPage = true
 				}

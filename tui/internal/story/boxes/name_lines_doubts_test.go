@@ -2,6 +2,7 @@ package boxes_test
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -113,4 +114,24 @@ func TestNameLines_TabKeepsTellersLineInForm(t *testing.T) {
 	s.Press("Tandy", "tab", "Auditor")
 	wantTypedLines(s)
 	s.Want("Tandy", "Auditor")
+}
+
+// BenchmarkNameLine measures the Enter that minutes a doubtful line among many members, and asks about it.
+func BenchmarkNameLine(b *testing.B) {
+	for _, members := range []int{15, 500, 5000} {
+		b.Run(strconv.Itoa(members), func(b *testing.B) {
+			s := story.Open(b, meetingOf(manyNames(members))).Show(ui.NominationsScreen).Sign("+")
+			for b.Loop() {
+				b.StopTimer()
+				s.Program.Type("ông Bảo xin thôi")
+				b.StartTimer()
+				s.Program.Press("enter")
+				s.View()
+				b.StopTimer()
+				s.Assert(questionIn(s) != nil, "nothing is asked")
+				s.Press("delete")
+				b.StartTimer()
+			}
+		})
+	}
 }

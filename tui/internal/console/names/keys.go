@@ -111,9 +111,17 @@ func endsLine(key string) bool {
 // discardName clears typed, the line of the top dialog, if it is nothing but names. Esc would otherwise minute it
 // as a sentence.
 func discardName(c *Context, box meeting.NameBox, typed dialog.Line) {
-	if mayBeName(typed) && read(c.Context, meeting.NameLine{NameBox: box, Text: typed.Text}).IsOnlyNames {
+	if mayBeName(typed) && holdsOnlyNames(c, meeting.NameLine{NameBox: box, Text: typed.Text}) {
 		dialog.ClearLine(c.Dialogs.Top())
 	}
+}
+
+// holdsOnlyNames reports whether l, the line of the top dialog, seems to be nothing but names.
+func holdsOnlyNames(c *Context, l meeting.NameLine) bool {
+	if holds, isKnown := dialog.HoldsOnlyNames(c.Dialogs.Top()); isKnown {
+		return holds
+	}
+	return read(c.Context, l).IsOnlyNames
 }
 
 // mayBeName reports whether typed has a word, and is neither a finished sentence nor a note.
@@ -134,9 +142,10 @@ func (a *Asker) endLine(c *Context, box meeting.NameBox, typed dialog.Line, key 
 	}
 
 	l := meeting.NameLine{NameBox: box, Text: typed.Text}
-	r := read(c.Context, l)
-	fitsNobody := !r.IsOnlyNames && !slices.ContainsFunc(r.Rows, func(o dialog.Option) bool { return !o.IsNewName })
-	if label.Read(typed.Text).Kind != label.Text || (isInSpeech && fitsNobody) {
+	l.IsOnlyNames = holdsOnlyNames(c, l)
+	isListed := func(o dialog.Option) bool { return !o.IsNewName }
+	belongsToSpeech := isInSpeech && !l.IsOnlyNames && !slices.ContainsFunc(read(c.Context, l).Rows, isListed)
+	if label.Read(typed.Text).Kind != label.Text || belongsToSpeech {
 		return typing.Retype{Input: []tea.Msg{dialog.Key{Name: dialog.WriteKey}.Press()}}, true
 	}
 	if c.IsRetracing {
@@ -144,7 +153,7 @@ func (a *Asker) endLine(c *Context, box meeting.NameBox, typed dialog.Line, key 
 		return nil, true
 	}
 
-	l.IsOnlyNames, l.IsStray = r.IsOnlyNames, a.isStraying
+	l.IsStray = a.isStraying
 	l.Key = l.NameMark.Key(c.NewID())
 	ask := WithContext(func(c *Context) request.Request {
 		dialog.ClearLine(top)

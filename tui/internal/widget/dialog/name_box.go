@@ -80,9 +80,7 @@ type NameReadings struct {
 // ReadNames returns the readings of typed. It leaves the filter text of p undefined.
 func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	SetLine(p, typed)
-	r.Prompt = p.reading.Prompt
-	r.IsOnlyNames = p.findsListed() || p.names.question != noQuestion || p.reading.IsAttempt ||
-		p.names.directory.IsOnlyNames(typed)
+	r.Prompt, r.IsOnlyNames = p.reading.Prompt, p.holdsOnlyNames()
 	m := p.names.directory.Find(typed)
 	r.IsOneName, r.Parts = m.Fit != who.None || p.findsListed(), p.namesListedIn(typed)
 	if fitsAfterTitle(m) && m.Near == nil {
@@ -116,6 +114,17 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	}
 	r.Rows = append(r.Rows, slices.DeleteFunc(rows, func(o Option) bool { return !o.IsNewName })...)
 	return r
+}
+
+// HoldsOnlyNames reports whether the line of d seems to be nothing but names. If d is no picker, it cannot tell.
+func HoldsOnlyNames(d Dialog) (holds, isKnown bool) {
+	p, ok := d.(*Pick)
+	return ok && p.holdsOnlyNames(), ok
+}
+
+func (p *Pick) holdsOnlyNames() bool {
+	isAttempt := p.findsListed() || p.names.question != noQuestion || p.reading.IsAttempt
+	return isAttempt || p.names.directory.IsOnlyNames(p.filter.value())
 }
 
 // namesListedIn returns the names in typed if it is a list of them that p cannot read. Otherwise it returns nil.

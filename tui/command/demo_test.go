@@ -137,7 +137,7 @@ func (s *secretary) openDemo(l lang.Lang, flags demoOptions) {
 	}
 	s.clock.Store(max(m.Info.Start.Unix(), m.Head().At.Unix()))
 	opts.OnUnhandled, opts.OnPanic = teadriver.FailOnMessage(t), teadriver.FailOnPanic(t)
-	app, err := tui.New(data.Backend{Keeper: keeper, Out: s.exportDir, Lang: l}, opts)
+	app, err := tui.New(fakeOpener{Keeper: keeper, Out: s.exportDir, Lang: l}, opts)
 	if err != nil {
 		t.Fatal(err)
 	}

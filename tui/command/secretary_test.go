@@ -346,6 +346,8 @@ func (b fakeOpener) Open(path string) error {
 	return nil
 }
 
+func (fakeOpener) OpenAttachment(meeting.Attachment) error { return nil }
+
 // appendEvents writes events straight to the database, as if the device seat
 // had recorded them.
 func (s *secretary) appendEvents(seat string, payloads ...meeting.Body) {

@@ -22,7 +22,7 @@ func init() {
 			SpeechQueued{ID: "late", Speaker: "ông Tám"}, NameLineAnswered{Line: remark})
 	}
 	sampleBodies = append(sampleBodies, func(*harness) Body { return NameLineAnswered{Line: speaker} })
-	outcomeTable = append(outcomeTable, "name-line-answered/1 +   NotRunning planned")
+	outcomeTable = append(outcomeTable, "name-line-answered/1 +")
 	randomBodies["name-line-answered/1"] = func(generator) Body { return NameLineAnswered{Line: speaker} }
 }
 

@@ -163,21 +163,18 @@ func readingOfAll(c *ui.Context, l meeting.NameLine, parts []string) (all dialog
 
 // read returns the names that l may be.
 func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
-	var picker *dialog.Pick
 	c, e := withListOpen(c, l.List)
 	switch {
 	case e != nil:
 		return readNominees(c.About(e), e, l)
 	case l.List == meeting.TellerList:
-		picker = attendance.TellerPicker(c, isHead(l), l.Text)
+		return attendance.ReadTellers(c, isHead(l), l.Text)
 	case l.List == meeting.GuestList:
 		return attendance.ReadGuests(c, l.Text)
 	case l.Leads && c.Meeting.RunningItem() != nil:
-		picker = speakers.AddressPicker(c, c.Meeting.RunningItem())
-	default:
-		picker = speakers.Picker(c)
+		return speakers.AddressPicker(c, c.Meeting.RunningItem()).ReadNames(c.Frame, l.Text)
 	}
-	return picker.ReadNames(c.Frame, l.Text)
+	return speakers.Picker(c).ReadNames(c.Frame, l.Text)
 }
 
 // readNominees returns the nominees for e that l may be. If l has other words, or was typed after Tab, it may also

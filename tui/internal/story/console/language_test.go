@@ -30,7 +30,7 @@ var (
 func checkSingleLanguage(t *testing.T, l lang.Lang, where string, lines []string) {
 	t.Helper()
 	foreign := map[lang.Lang]*regexp.Regexp{lang.Vietnamese: englishWord, lang.English: vietnameseLetter}[l]
-	exempt := []string{"Tiếng Việt", "English", "nhà/", "giấy/"} // the same in both languages
+	exempt := []string{"Tiếng Việt", "English", "nhà/", "giấy/", "quét.pdf", "tải về"} // the same in both languages
 	for _, kind := range meeting.EnglishTemplates() {
 		exempt = append(exempt, kind.Name)
 	}

@@ -18,6 +18,8 @@ func choiceErrands() []scenario {
 		errand("nominations.ChoiceForm", atItem(meeting.Other), giving(text.ChoiceAdd)),
 		errand("nominations.OptionsForm", listed, showing(ui.NominationsScreen, story.Sign("+"))),
 		errand("nominations.optionForm", listed, showing(ui.NominationsScreen, "ctrl+e", "enter")),
+		errand("dialog.NameQuestion", storytest.OpenNominations(2),
+			showing(ui.NominationsScreen, story.Sign("+")), pressing("una de Voss", "enter")),
 		errand("nominations.askAboutBallotLine", storytest.OpenNominations(2),
 			showing(ui.NominationsScreen, story.Sign("+")), pasting("Lê Văn Gió", "Không chọn ai"), pressing("f4")),
 	}

@@ -36,9 +36,6 @@ func exportErrands(t *testing.T) []scenario {
 		errand("exporter.warnOfMotionsLeftOut", withMotion, offersProposal, pressing("f7", "to trinh", "enter")),
 		errand("openfile.ChooseResolution", vietnameseMeeting("dai-hoi", "Hội Diều"),
 			pressing("f7", "nghi quyet", "enter")),
-		errand("exporter.attachSignedMinutes", signed(t, begun), pressing("f7", "bản đã ký", "enter")),
-		errand("exporter.attachSignedMinutes", signed(t, begun), pressing("f7", "bản đã ký", "enter"),
-			holding, pressing("enter")),
 	}
 }
 

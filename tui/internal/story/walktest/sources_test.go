@@ -86,6 +86,9 @@ func sitesIn(source file) (sites []site) {
 				sites = append(sites, site{name: folder + "." + receiver, file: source.name})
 			}
 		}
+		if function == "screen/attendance.ReadTellers" { // its picker reads a line, and never opens
+			continue
+		}
 		for node := range ast.Preorder(declaration) {
 			if call, ok := node.(*ast.CallExpr); ok && callsBuilder(source.File, call) {
 				first, last := source.lines.Position(call.Pos()).Line, source.lines.Position(call.End()).Line

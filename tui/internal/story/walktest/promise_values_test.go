@@ -77,7 +77,7 @@ func (v visit) checkArrowsInForm(t *testing.T, fields []spot) {
 	}
 }
 
-// checkArrows checks that Up and Down enter and record nothing at any spot. Except in a picker, F4 must
+// checkArrows checks that Up and Down enter and record nothing at any spot. Unless they select a row, F4 must
 // then record the same events as without them.
 func (v visit) checkArrows(t *testing.T, spots []spot) {
 	s := v.again(t)
@@ -93,7 +93,8 @@ func (v visit) checkArrows(t *testing.T, spots []spot) {
 	}
 
 	there := spots[len(spots)-1].keys
-	if _, selects := d.(*dialog.Pick); selects || there == nil {
+	_, isPicker := d.(*dialog.Pick)
+	if _, asksForName := d.(*dialog.NameQuestion); isPicker || asksForName || there == nil {
 		return
 	}
 	s = v.again(t).Press(there...)

@@ -74,13 +74,13 @@ func (c contest) cast() int { return c.votes(func(chosen []string) bool { return
 
 func (c contest) present() int { return c.votes(func([]string) bool { return true }) }
 
-// winners counts c without the program's calculator.
-func (c contest) winners() []string {
+// winners counts c without the program's calculator. A show of hands has no blank ballot papers.
+func (c contest) winners(byHands bool) []string {
 	base := c.present()
 	switch {
 	case c.rule.Base == tally.Members:
 		base += c.weights[voters-1]
-	case c.rule.Base == tally.Marked, c.rule.Blank == tally.BlankInvalid:
+	case c.rule.Base == tally.Marked, c.rule.Blank == tally.BlankInvalid, byHands && c.rule.Base == tally.Valid:
 		base = c.cast()
 	}
 
@@ -162,7 +162,8 @@ func TestElection_SameChoicesGiveSameWinnersByEveryMethod(t *testing.T) {
 				s.declare(0)
 
 				got := slices.Sorted(slices.Values(s.lastRound().Winners()))
-				s.Assert(slices.Equal(got, c.winners()), "%+v elects %q, want %q", c, got, c.winners())
+				want := c.winners(w.name == "hands")
+				s.Assert(slices.Equal(got, want), "%+v elects %q, want %q", c, got, want)
 			})
 		}
 	}

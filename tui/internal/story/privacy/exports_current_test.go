@@ -53,8 +53,13 @@ func (r *folderRun) correct() {
 	}
 }
 
-// restore returns to the last backup. The texts that were lost with it are no longer tracked.
-func (r *folderRun) restore() { r.m, r.texts = r.m.AsOf(r.backup), nil }
+// restore returns to the last backup. The texts so far are no longer tracked, but keep their markers.
+func (r *folderRun) restore() {
+	r.m = r.m.AsOf(r.backup)
+	for i, x := range r.texts {
+		r.texts[i] = &markedText{marker: x.marker}
+	}
+}
 
 // editFile adds a line of the secretary's own to a random file.
 func (r *folderRun) editFile() {

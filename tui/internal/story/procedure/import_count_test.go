@@ -359,6 +359,9 @@ func TestVoterCount_CatchesEverySpoiltReading(t *testing.T) {
 				}
 
 				m := s.Press(key).M()
+				if strings.Contains(s.Screen(), "Correcting") { // that may open the meeting, whose first vote asks
+					break
+				}
 				voters := namesOfMembers(m.WithVotersOnly())
 				isUnchecked := route == 2 && m.Phase() == meeting.Planned
 				s.Assert(len(voters) == 0 || isUnchecked, "%q passed with the voters %q", key, voters)

@@ -194,3 +194,6 @@ func (c Controls) ShowsDocuments() bool { return c.app.screens.Shows(ui.MinutesS
 
 // SlideHeight returns the number of rows for which the slide is laid out.
 func (c Controls) SlideHeight() int { return c.app.H - widget.StripHeight }
+
+// HidesTyping reports whether the control strip hides the text that the secretary types.
+func (c Controls) HidesTyping() bool { return c.app.secrets.HidesTyping() }

@@ -189,7 +189,11 @@ func (s *session) editLine(l *pageLine) {
 }
 
 func (s *session) deleteLine(l *pageLine) {
-	s.press(oneOf(s.dice, []string{"ctrl+u"}, []string{"shift+home", "delete"})...)
+	keys := oneOf(s.dice, []string{"ctrl+u"}, []string{"shift+home", "delete"})
+	if s.controls().HidesTyping() { // the cursor does not move
+		keys = []string{"ctrl+u"}
+	}
+	s.press(keys...)
 	if l.label == label.Private && isOpen[*dialog.Confirm](s) { // deleting a selected note asks first
 		s.press(dialog.YesKey)
 	}
@@ -207,7 +211,7 @@ func (s *session) shiftLine(l *pageLine) {
 	}
 	for range 1 + s.IntN(4) {
 		next := l.item + direction
-		if next < 0 || next >= len(s.plan.items) {
+		if next < 0 || next >= len(s.plan.items) || s.controls().HidesTyping() {
 			return
 		}
 		publishes := l.saved && s.confidential[l.item] && !s.confidential[next]
@@ -245,6 +249,9 @@ func (s *session) itemWith(l *pageLine) int {
 // the line.
 func (s *session) cutAndPasteLine(l *pageLine) {
 	item := s.randomBegunItem()
+	if s.controls().HidesTyping() { // nothing can be selected
+		return
+	}
 	s.press("shift+home", "ctrl+x", "esc")
 	s.goToNewLine(item)
 	if s.confidential[item] {

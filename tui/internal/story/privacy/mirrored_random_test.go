@@ -117,7 +117,9 @@ func (w *twinSession) step(name string, do func(*story.Story)) {
 	case name == "esc" && wasInNote: // the mirrored program must ignore it
 	case name == "enter" && wasInNote:
 		w.plain.Press("end", "enter")
-	case w.hasHeldCursor(name):
+	case w.hasHeldCursor(name): // the other program saves at its next key
+		w.checkFrame()
+		return
 	default:
 		do(w.plain)
 	}

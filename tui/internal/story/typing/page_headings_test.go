@@ -213,7 +213,7 @@ func TestPage_RandomEditsAgreeWithRecord(t *testing.T) {
 func wordsOnPage(s *story.Story) string {
 	s.Resize(100, 400)
 	s.Press("ctrl+home")
-	_, page, _ := strings.Cut(s.Screen(), "Minutes of the")
+	_, page, _ := strings.Cut(s.Screen(), "draft") // the title may have been deleted
 	page, _, _ = strings.Cut(page, "F4")
 	page, _, _ = strings.Cut(page, "Not counted") // a warning above the footer
 	return strings.Join(slices.DeleteFunc(strings.Fields(page), func(word string) bool {

@@ -128,6 +128,16 @@ func TestAttachment_PlainTerminalShowsTitleAndOffersToOpen(t *testing.T) {
 	s.Assert(slices.Equal(s.Backend.Opened, []string{"trình chiếu"}), "it opened %q", s.Backend.Opened)
 }
 
+func TestAttachment_F4MovesOnFromOfferToOpen(t *testing.T) {
+	for _, answer := range []string{"enter", "esc", "f4"} {
+		s := story.OpenMirrored(t, atSlides())
+		show := s.App.Controls().NextStep()
+		s.Press("f4")
+		s.Press(answer)
+		s.Assert(s.App.Controls().NextStep() != show, "after %s, F4 would show the file again", answer)
+	}
+}
+
 func TestAttachment_OutlastsSpeechButNotItem(t *testing.T) {
 	m := story.Open(t, atSlides()).M()
 	choice := roomview.PinScene(m, roomview.FileScene("a1"))

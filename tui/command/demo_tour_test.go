@@ -127,12 +127,12 @@ func TestTour_RecoversFromStraying(t *testing.T) {
 		{"x", "y", "z", "enter"},
 		{"restart"},
 	}
-	steps := make([]int, 21)
-	for i := range steps {
-		steps[i] = i
-	}
+	const steps = 21
 	for i, first := range seeded.Sample(strays) {
-		for _, at := range seeded.Sample(steps) {
+		for at := range steps {
+			if !*seeded.Long && at != (3+5*i)%steps {
+				continue
+			}
 			l, second := lang.Lang(at%2), strays[(i+at)%len(strays)]
 			t.Run(fmt.Sprint(l, at, first, second), func(t *testing.T) {
 				t.Parallel()

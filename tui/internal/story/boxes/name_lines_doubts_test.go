@@ -135,3 +135,11 @@ func BenchmarkNameLine(b *testing.B) {
 		})
 	}
 }
+
+func TestNameLines_TellersLineOffersMemberAmongWords(t *testing.T) {
+	t.Parallel()
+	for _, typed := range []string{"Flora to lead the count", "Flora will count", "Flora as scrutineer"} {
+		s := typeLines(newSitting(t, "club", electionItem).open().Press("f2"), "add head teller", typed)
+		wantRoles(settle(s, map[string]string{typed: "Flora Wren"}), "Flora Wren", "")
+	}
+}

@@ -96,6 +96,7 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 		r.Guess = ""
 	}
 
+	takesRemarks := l.List == meeting.SpeakerList && !l.IsOnlyNames // the debate is typed there too
 	for _, o := range r.Rows {
 		// Later, the secretary may answer without looking, and a remark must not reach the ballot paper.
 		isGuess := o.Label == r.Guess && !l.IsStray && (q.IsJustTyped || l.IsOnlyNames)
@@ -110,7 +111,7 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 		}
 
 		q.Names = append(q.Names, o)
-		if isGuess {
+		if isGuess && (!takesRemarks || !o.IsNewName) {
 			q.Guess = o.Label
 		}
 	}

@@ -143,3 +143,24 @@ func TestNameLines_TellersLineOffersMemberAmongWords(t *testing.T) {
 		wantRoles(settle(s, map[string]string{typed: "Flora Wren"}), "Flora Wren", "")
 	}
 }
+
+func TestNameLines_MotionKeyPassesHiddenQuestion(t *testing.T) {
+	t.Parallel()
+	const remark, motion = "Chủ trì giao tổ văn dự thảo tiêu chí trước 15/3/2027", "Kiểm tra chéo mỗi quý một lần"
+	s := newSitting(t, "school", debateItem).open()
+	s.UseOneScreen()
+	typeLines(s.Press("esc").Show(ui.SpeakersScreen), remark)
+	s.Assert(questionIn(s) != nil, "nothing is asked")
+
+	s.Press("f5", motion, "f4")
+	s.Assert(len(s.M().Rounds) == 1, "the motion is not recorded")
+	wantTypedLines(s, remark)
+}
+
+func TestNameLines_RemarkIsNotGuessedToBeSpeaker(t *testing.T) {
+	t.Parallel()
+	const remark = "Chủ trì giao tổ văn báo cáo lại trước 30/3/2027"
+	s := typeLines(atSpeakers(t, "school"), remark).Press("ctrl+y")
+	s.Assert(speakers(s) == "", "the speakers are %q", speakers(s))
+	wantTypedLines(s, remark)
+}

@@ -84,7 +84,7 @@ type NomineeRuled struct {
 }
 
 // NomineeChanged corrects a nomination. The nominee can be changed only while
-// the list is open. The nominator and the reason for a withdrawal or
+// the list is open, or after a [NameDoubted]. The nominator and the reason for a withdrawal or
 // ineligibility can be changed at any time.
 type NomineeChanged struct {
 	Election ID `json:"title"`
@@ -114,7 +114,12 @@ func (b NomineeRemoved) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	onBallot := slices.ContainsFunc(m.RoundsOn(e), func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 })
-	return firstError(m.checkNominationsOpen(e), refuseIf(onBallot, ErrListFrozen, e.Name))
+	emptiesClosedList := e.Closed && len(m.Candidates(e)) == 1
+	return firstError(
+		m.checkMayReplaceNominee(e, n.ID),
+		refuseIf(emptiesClosedList, ErrNominationsClosed, e.Name),
+		refuseIf(onBallot, ErrListFrozen, e.Name),
+	)
 }
 
 func (b NomineeRemoved) apply(m *Meeting, _ Event) {
@@ -281,7 +286,7 @@ func (b NomineeChanged) check(m *Meeting, _ time.Time) error {
 			return indexByID(r.Candidates, n.ID) >= 0
 		})
 		err = firstError(
-			m.checkNominationsOpen(e),
+			m.checkMayReplaceNominee(e, n.ID),
 			refuseIf(votedOn, ErrListFrozen, e.Name),
 			m.checkNominee(b.NewNominee, taken),
 		)

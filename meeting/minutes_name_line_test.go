@@ -21,8 +21,16 @@ func init() {
 		r.do(NameLineAnswered{speaker, true, []string{"late"}}, EventsJoined{},
 			SpeechQueued{ID: "late", Speaker: "ông Tám"}, NameLineAnswered{Line: remark})
 	}
-	sampleBodies = append(sampleBodies, func(*harness) Body { return NameLineAnswered{Line: speaker} })
-	outcomeTable = append(outcomeTable, "name-line-answered/1 +")
+	goldenRecords["name-doubted"] = func(r *harness) {
+		r.beginWithOffices()
+		r.do(SpeechQueued{ID: "liz", Speaker: "Liz Sample"}, NameDoubted{SpeakerList, "liz"})
+	}
+
+	doubt := NameDoubted{SpeakerList, "liz"}
+	sampleBodies = append(sampleBodies,
+		func(*harness) Body { return NameLineAnswered{Line: speaker} }, func(*harness) Body { return doubt })
+	outcomeTable = append(outcomeTable, "name-line-answered/1 +", "name-doubted/1 +")
+	randomBodies["name-doubted/1"] = func(generator) Body { return doubt }
 	randomBodies["name-line-answered/1"] = func(generator) Body { return NameLineAnswered{Line: speaker} }
 }
 

@@ -52,7 +52,7 @@ var eventClasses = map[class]string{
 		reversal-moved revised round-declared round-opened round-settled round-voided scores-entered
 		seat-declined seconding-noted signed-copy-kept signed-text-stored speech-added speech-begun
 		file-attached attachment-changed attachment-moved attachment-removed
-		address-marked award-motion-marked name-line-answered paragraphs-answered pledge-witness-named
+		address-marked award-motion-marked name-doubted name-line-answered paragraphs-answered pledge-witness-named
 		speech-changed speech-ended speech-moved speech-noted speech-paused speech-queued speech-withdrawn
 		stay-corrected substitute-named time-given totals-chosen totals-entered undone units-marked
 		unopposed-declared vote-cast winners-dropped written-up`,

@@ -110,6 +110,7 @@ type Meeting struct {
 	quorumTotal   QuorumTotal
 	answered      []ParagraphsAnswered // see Answers
 	nameAnswers   []NameLineAnswered
+	nameDoubts    []NameLine // see NameDoubted
 
 	// Files from elsewhere.
 	Attachments []Attachment // never modified in place

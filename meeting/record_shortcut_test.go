@@ -178,7 +178,7 @@ const shortcutEvents = `
 	item-noted item-removed item-set-aside item-skipped letterhead-amended levels-decided lot-drawn majority-changed
 	majority-chosen member-unlisted membership-changed mentions-carried method-chosen minutes-signed minutes-style-set
 	motion-corrected motion-divided motion-ended motion-left motion-reworded motion-rule-set motion-submitted
-	movers-corrected name-line-answered next-date-set next-round-chosen
+	movers-corrected name-doubted name-line-answered next-date-set next-round-chosen
 	nominated nominated-all nominations-closed nominations-reopened
 	nominee-changed nominee-position-set nominee-removed nominee-ruled nominee-seconder-set nominees-grouped
 	nominees-ordered officer-added officer-changed officer-moved officer-removed outline-set paper-handed paper-mended

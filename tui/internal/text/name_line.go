@@ -17,6 +17,13 @@ var (
 		"Dòng có dấu ? đã vào biên bản. Nếu là tên, nhấn Shift+F4.",
 		"A ? line is in the minutes. If it is a name, press Shift+F4.",
 	}
+	NameEntriesNotice = lang.Text{
+		"Tên mới giống tên đã có: %d. Trả lời: Shift+F4.", "New names like listed ones: %d. Shift+F4 asks.",
+	}
+	NameEntriesHint = lang.Text{
+		"Tên có dấu ? là tên mới. Nếu là người đã có, nhấn Shift+F4.",
+		"A ? name counts as new. If it is a listed person, press Shift+F4.",
+	}
 	NameHidden = lang.Text{"một dòng đang ẩn", "a hidden line"}
 
 	NameAskNominee = lang.Text{"Dòng này có phải đề cử?", "Is this a candidate?"}
@@ -24,11 +31,13 @@ var (
 	NameAskTeller  = lang.Text{"Dòng này có phải người kiểm phiếu?", "Is this a teller?"}
 	NameAskSpeaker = lang.Text{"Dòng này có phải người phát biểu?", "Is this a speaker?"}
 	NameAskGuest   = lang.Text{"Dòng này có phải khách mời?", "Is this a guest?"}
+	NameAskListed  = lang.Text{"Đây có phải người đã có trong danh sách?", "Is this a listed person?"}
 	NameTypedFirst = lang.Text{"dòng gõ đầu tiên", "the line typed first"}
 	NameTypedAfter = lang.Text{"dòng gõ sau %s", "the line typed after %s"}
 
 	NameMayBeMisspelt = lang.Text{"Có phải %s?", "Did you mean %s?"}
 	NameIsMinuted     = lang.Text{"Đã ghi vào biên bản. Có thể trả lời sau.", "It is minuted. You can answer later."}
+	NameIsRecorded    = lang.Text{"Đã ghi là tên mới.", "It is recorded as a new name."}
 	NameMustAnswer    = lang.Text{"Hãy trả lời rồi mới đi tiếp.", "Answer this before you continue."}
 	NameIsStray       = lang.Text{
 		"Dòng này gõ khi còn câu hỏi chưa trả lời, nên có thể dành cho ô khác.",
@@ -40,6 +49,9 @@ var (
 	NewNameOfWords   = lang.Text{"tên mới (%d chữ)", "new name (words: %d)"}
 	NameIsGuessedNew = lang.Text{"là tên mới", "a new name"}
 	NameIsListed     = lang.Text{"%s (đã có trong danh sách)", "%s (already listed)"}
+	NameIsAnother    = lang.Text{"Gõ tên khác…", "Type another name…"}
+	NameMeant        = lang.Text{"Bạn muốn ghi ai?", "Whom did you mean?"}
+	NameStaysNew     = lang.Text{"tên mới", "new name"}
 	NameChoose       = lang.Text{"chọn tên", "choose a name"}
 	NameIsRemark     = lang.Text{"là ý kiến", "a remark"}
 	NameDelete       = lang.Text{"xóa", "delete"}

@@ -44,6 +44,7 @@ func (WithContext) IsRequest() {}
 type Asker struct {
 	question *dialog.NameQuestion // the latest, which may have closed
 	asked    meeting.NameLine     // its line
+	retyping dialog.Dialog        // the form to which it led, which may have closed; or nil
 	// wantsDetails is true if Tab ended that line, so that its answer leads to the proposer.
 	wantsDetails bool
 	// isStraying is true if the secretary may believe that she is in another box or field. No name is then sure.
@@ -97,6 +98,7 @@ func (a *Asker) isAsking(c *Context) bool { return a.question != nil && c.Dialog
 func (a *Asker) BehindQuestion(dialogs *dialog.Stack) dialog.Dialog {
 	behind := dialogs.Clone()
 	behind.Close(a.question)
+	behind.Close(a.retyping)
 	return behind.Top()
 }
 
@@ -134,7 +136,7 @@ func mayBeName(typed dialog.Line) bool {
 func (a *Asker) endLine(c *Context, box meeting.NameBox, typed dialog.Line, key string) (_ request.Request, used bool) {
 	top := c.Dialogs.Top()
 	section, isInSpeech, err := c.Place()
-	a.isStraying = a.isStraying && len(c.NameLines()) > 0
+	a.isStraying = a.isStraying && slices.ContainsFunc(c.NameLines(), isParagraph)
 	isSure := key == dialog.YesKey || dialog.IsSureName(top, typed, key != "tab")
 	isSure = isSure && (box.List != meeting.GuestList || !attendance.IsTitledLikeMember(c.Meeting, typed.Text))
 	if err != nil || !mayBeName(typed) || (isSure && !a.isStraying) {
@@ -200,26 +202,38 @@ func closeQuestion(c *Context, q dialog.Dialog) {
 	}
 }
 
-// Notice returns the reminder for the focus. It always lists the lines that stop F4. It lists the others in their
-// own box, and in a dialog that would end the chance to answer for the election with the given ID.
+// Notice returns the reminder for the focus. It always lists the lines of a list that stops F4. It lists any others
+// in their own box, and in a dialog that would end the chance to answer for the election with the given ID.
 func (a *Asker) Notice(c *Context, election meeting.ID) (n typing.NameNotice) {
-	if a.isAsking(c) {
+	top, box := c.Dialogs.Top(), c.Dialogs.Traits().NameBox
+	if a.isAsking(c) || (top != nil && top == a.retyping) {
 		return n
 	}
 
-	top, box := c.Dialogs.Top(), c.Dialogs.Traits().NameBox
-	for _, l := range c.NameLines() {
-		isAtVote := election != "" && (l.List == meeting.TellerList || l.List == meeting.NameList(election))
-		if l.IsOnlyNames || l.List == box.List || isAtVote {
+	lines := c.NameLines()
+	isDue := map[meeting.NameList]bool{meeting.NameList(election): true, meeting.TellerList: election != ""}
+	isDue[box.List] = true
+	for _, l := range lines {
+		isDue[l.List] = isDue[l.List] || l.IsOnlyNames
+		n.StopsF4 = n.StopsF4 || (l.IsOnlyNames && box.List != "" && !dialog.HasChosenRow(top))
+	}
+
+	for _, l := range lines {
+		switch {
+		case !isDue[l.List]:
+		case l.Entry != "":
+			n.Entries = append(n.Entries, l.Text)
+		default:
 			n.Lines = append(n.Lines, l.Text)
 		}
-		n.StopsF4 = n.StopsF4 || (l.IsOnlyNames && box.List != "" && !dialog.HasChosenRow(top))
 	}
 	return n
 }
 
 // MustAnswer reports whether a line stops the meeting from going on.
 func MustAnswer(c *ui.Context) bool { return slices.ContainsFunc(c.NameLines(), isOnlyNames) }
+
+func isParagraph(l meeting.NameLine) bool { return l.Entry == "" }
 
 func isOnlyNames(l meeting.NameLine) bool { return l.IsOnlyNames }
 

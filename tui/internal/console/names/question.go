@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/slice"
 	"thuky/tui/internal/console/typing"
+	"thuky/tui/internal/parse/line"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/speakers"
@@ -66,7 +67,7 @@ func (a *Asker) askAboutNew(c *Context, key meeting.EntryKey, wantsDetails bool)
 func (a *Asker) AskAgain(c *Context) request.Request {
 	typed, _ := dialog.LineOf(c.Dialogs.Top(), true)
 	for _, l := range c.NameLines() {
-		isLast := c.Meeting.WordingHistory(l.Key)[0].Event.Seq == c.Meeting.Head().Seq
+		isLast := isParagraph(l) && c.Meeting.WordingHistory(l.Key)[0].Event.Seq == c.Meeting.Head().Seq
 		if isLast && typed.Text == "" && l.List == c.Dialogs.Traits().NameBox.List {
 			return a.askAboutNew(c, l.Key, false)
 		}
@@ -74,17 +75,41 @@ func (a *Asker) AskAgain(c *Context) request.Request {
 	return nil
 }
 
+// A turn is the asking about one line, which may take several questions.
+type turn struct {
+	line     meeting.NameLine
+	position string          // of the line among the others
+	next     request.Request // follows the answer; nil if the secretary has just typed the line
+}
+
 // ask returns the request that opens the question about lines[at]. next follows its answer. It is nil if the
 // secretary has just typed the line.
 func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.Request) request.Request {
-	l, section := lines[at], c.Meeting.SectionOf(lines[at].Key)
-	r := read(c.Context, l)
+	t := turn{lines[at], widget.FormatPosition(at, len(lines)), next}
+	var q *dialog.NameQuestion
+	if t.line.Entry != "" {
+		q = a.questionAbout(c, t, readDoubted(c.Context, t.line))
+		keep := dialog.Option{
+			Label: "“" + t.line.Text + "”", PublicLabel: c.T(text.NameStaysNew), IsNewName: true, Result: q.Remark,
+		}
+		q.Names, q.Guess = append(q.Names, keep), keep.Label
+	} else {
+		q = a.questionAbout(c, t, read(c.Context, t.line))
+	}
+
+	a.question, a.asked, a.wantsDetails = q, t.line, false
+	return ui.OpenDialog{Dialog: q}
+}
+
+// questionAbout returns the question that offers r, the readings of the line of t.
+func (a *Asker) questionAbout(c *Context, t turn, r dialog.NameReadings) *dialog.NameQuestion {
+	l := t.line
 	q := &dialog.NameQuestion{
-		Title: c.T(titleFor(l)), Position: widget.FormatPosition(at, len(lines)), Words: l.Text,
-		Place: placeOf(c.Context, l), Remark: a.answer(l, false, nil, next), Delete: a.answer(l, true, nil, next),
-		Note: r.Prompt, IsJustTyped: next == nil, MustAnswer: a.isStraying,
+		Title: c.T(titleFor(l)), Position: t.position, Words: l.Text, Place: placeOf(c.Context, l), Note: r.Prompt,
+		Remark: a.answer(t, false, ui.Record{}), Delete: a.deletion(c.Context, t), Retype: a.retype(t),
+		IsJustTyped: t.next == nil, MustAnswer: a.isStraying, IsRecorded: l.Entry != "",
 		IsOnlyName: l.IsOnlyNames && !strings.ContainsAny(l.Text, ",:(–-"),
-		Exposure:   func() dialog.Exposure { return c.Exposure(section) },
+		Exposure:   func() dialog.Exposure { return c.Exposure(l.Section) },
 	}
 	if l.IsStray {
 		q.Note = c.T(text.NameIsStray)
@@ -101,13 +126,17 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 		// Later, the secretary may answer without looking, and a remark must not reach the ballot paper.
 		isGuess := o.Label == r.Guess && !l.IsStray && (q.IsJustTyped || l.IsOnlyNames)
 		record, isRecord := recordOf(c.Context, o)
+		if isRecord && l.Entry != "" {
+			record, isRecord = changeOfEntry(c.Context, l, replacing(c.Meeting, l, record.Bodies)...)
+		}
+
 		switch {
-		case o.Chosen && r.IsOneName:
+		case o.Chosen && r.IsOneName && q.Delete != nil:
 			o.Label, o.PublicLabel, o.Result = c.T(text.NameIsListed, cmp.Or(o.PublicLabel, o.Label)), "", q.Delete
 		case !isRecord:
 			continue
 		default: // the paragraph stays if the answer has only one of its people
-			o.Result = a.answer(l, r.Parts == nil || o.IsNewName || o.Label == r.Guess, record, next)
+			o.Result = a.answer(t, r.Parts == nil || o.IsNewName || o.Label == r.Guess, record)
 		}
 
 		q.Names = append(q.Names, o)
@@ -115,8 +144,47 @@ func (a *Asker) ask(c *Context, lines []meeting.NameLine, at int, next request.R
 			q.Guess = o.Label
 		}
 	}
+	return q
+}
 
-	a.question, a.asked, a.wantsDetails = q, l, false
+// deletion returns the request that deletes the line of t, or nil if the meeting would refuse that.
+func (a *Asker) deletion(c *ui.Context, t turn) request.Request {
+	if t.line.Entry == "" {
+		return a.answer(t, true, ui.Record{})
+	}
+	if removal, isValid := changeOfEntry(c, t.line, removalOf(t.line)); isValid {
+		return a.answer(t, true, removal)
+	}
+	return nil
+}
+
+// retype returns the request that asks for the name that the line of t should have been.
+func (a *Asker) retype(t turn) WithContext {
+	return func(c *Context) request.Request {
+		field := dialog.Field{Label: text.BookName, Value: t.line.Text, Private: true}
+		submit := func(typed string) (request.Request, error) {
+			if !line.HasWord(typed) {
+				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+			}
+			return WithContext(func(c *Context) request.Request { return a.answerWith(c, t, typed) }), nil
+		}
+
+		a.isStraying, a.retyping = false, c.FieldForm(c.T(text.NameMeant), field, submit).AsOneOff()
+		return ui.OpenDialog{Dialog: a.retyping}
+	}
+}
+
+// answerWith returns the request that records typed in place of the line of t. If its box would not be sure of
+// typed either, the request asks again.
+func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
+	t.line.Text, t.line.IsOnlyNames, t.line.IsStray = typed, true, false
+	r := read(c.Context, t.line)
+	q := a.questionAbout(c, t, r)
+	if at := slices.IndexFunc(q.Names, func(o dialog.Option) bool { return o.Label == r.Sure }); at >= 0 {
+		return q.Names[at].Result
+	}
+
+	q.IsJustTyped, a.question = false, q
 	return ui.OpenDialog{Dialog: q}
 }
 
@@ -162,32 +230,34 @@ func readingOfAll(c *ui.Context, l meeting.NameLine, parts []string) (all dialog
 	return all, err == nil
 }
 
-// read returns the names that l may be.
-func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
+// pickerFor returns the picker that reads l, which must not be for a guest.
+func pickerFor(c *ui.Context, l meeting.NameLine) *dialog.Pick {
 	c, e := withListOpen(c, l.List)
 	switch {
 	case e != nil:
-		return readNominees(c.About(e), e, l)
+		return nominations.NomineePickerAfter(c.About(e), e, nomineesBefore(c, l))
 	case l.List == meeting.TellerList:
-		return attendance.ReadTellers(c, isHead(l), l.Text)
-	case l.List == meeting.GuestList:
-		return attendance.ReadGuests(c, l.Text)
+		return attendance.TellerPicker(c, isHead(l), l.Text)
 	case l.Leads && c.Meeting.RunningItem() != nil:
-		return speakers.AddressPicker(c, c.Meeting.RunningItem()).ReadNames(c.Frame, l.Text)
+		return speakers.AddressPicker(c, c.Meeting.RunningItem())
 	}
-	return speakers.Picker(c).ReadNames(c.Frame, l.Text)
+	return speakers.Picker(c)
 }
 
-// readNominees returns the nominees for e that l may be. If l has other words, or was typed after Tab, it may also
-// name the proposer of the nominee before it.
-func readNominees(c *ui.Context, e *meeting.Election, l meeting.NameLine) dialog.NameReadings {
-	before := nomineesBefore(c, l)
-	r := nominations.NomineePickerAfter(c, e, before).ReadNames(c.Frame, l.Text)
-	if r.IsOnlyNames && !l.IsStray {
+// read returns the names that l may be. If a line among the nominees has other words, or was typed after Tab, it
+// may also name the proposer of the nominee before it.
+func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
+	if l.List == meeting.GuestList {
+		return attendance.ReadGuests(c, l.Text)
+	}
+
+	c, e := withListOpen(c, l.List)
+	r := pickerFor(c, l).ReadNames(c.Frame, l.Text)
+	if e == nil || (r.IsOnlyNames && !l.IsStray) {
 		return r
 	}
 
-	for _, row := range nominations.ProposerRows(c, e, before, l.Text) {
+	for _, row := range nominations.ProposerRows(c.About(e), e, nomineesBefore(c, l), l.Text) {
 		if !slices.ContainsFunc(r.Rows, func(o dialog.Option) bool { return o.Label == row.Label }) {
 			r.Rows = append(r.Rows, row)
 		}
@@ -218,7 +288,7 @@ func nomineesBefore(c *ui.Context, l meeting.NameLine) int {
 		if other.Key == l.Key {
 			break
 		}
-		if other.List == l.List && other.At == l.At {
+		if isParagraph(other) && other.List == l.List && other.At == l.At {
 			return 0
 		}
 	}
@@ -229,7 +299,10 @@ func nomineesBefore(c *ui.Context, l meeting.NameLine) int {
 func isHead(l meeting.NameLine) bool { return l.List == meeting.TellerList && l.Leads && l.At == 0 }
 
 func titleFor(l meeting.NameLine) lang.Text {
-	if isHead(l) {
+	switch {
+	case l.Entry != "":
+		return text.NameAskListed
+	case isHead(l):
 		return text.NameAskHead
 	}
 	return cmp.Or(map[meeting.NameList]lang.Text{
@@ -255,13 +328,13 @@ func placeOf(c *ui.Context, l meeting.NameLine) string {
 	}
 }
 
-// answer returns the request that records the answer about l as one action, and then handles next. If isTaken is
-// true, the paragraph leaves the minutes. names, which may be nil, is the [ui.Record] of the entries in its place.
-func (a *Asker) answer(l meeting.NameLine, isTaken bool, names, next request.Request) WithContext {
+// answer returns the request that records the answer about the line of t as one action. If isTaken is true, the
+// paragraph leaves the minutes. r, which may be empty, records the entries in its place.
+func (a *Asker) answer(t turn, isTaken bool, r ui.Record) WithContext {
 	return func(c *Context) request.Request {
-		r, _ := names.(ui.Record)
+		l := t.line
 		added := addedBy(r.Bodies)
-		answered := meeting.NameLineAnswered{Line: l.Key, IsTaken: isTaken}
+		answered := meeting.NameLineAnswered{Line: l.Key, IsTaken: isTaken && isParagraph(l)}
 		for _, id := range added {
 			answered.Names = append(answered.Names, string(id))
 		}
@@ -276,7 +349,7 @@ func (a *Asker) answer(l meeting.NameLine, isTaken bool, names, next request.Req
 
 		a.isStraying = false
 		closeQuestion(c, a.question)
-		return ui.RecordOf(meeting.AsOneAction(bodies...)...).AndThen(a.returnToBox(l, r, next))
+		return ui.RecordOf(meeting.AsOneAction(bodies...)...).AndThen(a.returnToBox(l, r, t.next))
 	}
 }
 

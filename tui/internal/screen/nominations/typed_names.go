@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/slice"
 	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // This file orders the readings of the names in a line, once its sponsors have been taken out.
@@ -194,13 +195,19 @@ func (r lineReader) readNewName(names string) (n nameReadings) {
 }
 
 // withPossibleMembers returns n with a choice of the members whom its first reading may mean, as "Mr Pike" may.
+// Members whom it only resembles come last.
 func (r lineReader) withPossibleMembers(n nameReadings) nameReadings {
 	if len(n.readings) == 0 || len(n.readings[0]) != 1 {
 		return n
 	}
 
-	m := r.candidates.Find(n.readings[0][0].Name)
-	if m.Fit < who.Possible || m.Entries[0].Member == "" || n.readings[0][0].Position != "" {
+	first := n.readings[0][0]
+	m := r.candidates.Find(first.Name)
+	if m.Fit < who.Possible || m.Entries[0].Member == "" || first.Position != "" {
+		resembling := r.candidates.Resembling(first.Name)
+		for _, e := range resembling[:min(len(resembling), dialog.MostNamesakes)] {
+			n.readings = append(n.readings, reading{r.listed(e)})
+		}
 		return n
 	}
 	for i, e := range m.Entries {

@@ -12,13 +12,6 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestNameLines_RelativeIsNominatedAsTyped(t *testing.T) {
-	t.Parallel()
-	s := typeLines(atNomineePicker(t, "club"), "Mrs. Marsh", "flora")
-	wantNominees(s, "Mrs. Marsh + @Flora Wren")
-	wantTypedLines(s)
-}
-
 func TestNameLines_OfficeOffersItsHolder(t *testing.T) {
 	t.Parallel()
 	s := typeLines(atNomineePicker(t, "club"), "secretary", "flora")

@@ -40,6 +40,7 @@ func nameLists() []nameList {
 		{"chị Hà", "Phạm Thu Hà", false},
 		{"Lê Văn Dũng", "", false},
 		{"Đinh Văn Na", "", false},
+		{"Ngô Đức Hải", "Ngô Văn Hải", false},
 		{"Y Blơn niê Kđăm", "“Y Blơn niê Kđăm”", false},
 		{"xyz", asSlip, false},
 		{"Không có ai nêu thêm", asRemark, true},
@@ -58,6 +59,7 @@ func nameLists() []nameList {
 			{"Cllr Reed proposed Cllr Lake", "Edwin Lake", false},
 			{"Gus declined", asRemark, true},
 			{"Zoe Quill", "", false},
+			{"Molly Stone", "Mary Stone", false},
 			{"It rained.", "", true},
 		}},
 		{"tellers", "school", electionItem, goToHeadTeller, roles, vietnamese},
@@ -133,10 +135,15 @@ func (r run) answers() map[string]string {
 	return answers
 }
 
+// isRecordedAtOnce reports whether l gets its mark as a new name, and not as a paragraph.
+func (l nameLine) isRecordedAtOnce() bool {
+	return l.typed == "Molly Stone" || l.typed == "Ngô Đức Hải"
+}
+
 // paragraphsOf returns the lines that are in the minutes, either before or after their answers.
 func paragraphsOf(lines []nameLine, isAnswered bool) (paragraphs []string) {
 	for _, l := range lines {
-		if l.isText || (l.answer != "" && !isAnswered) {
+		if l.isText || (l.answer != "" && !isAnswered && !l.isRecordedAtOnce()) {
 			paragraphs = append(paragraphs, l.typed)
 		}
 	}

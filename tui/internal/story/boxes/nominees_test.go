@@ -159,17 +159,6 @@ func TestNomineePicker_KeepsWordsThatMayNameSomebodyElse(t *testing.T) {
 	}
 }
 
-func TestNomineePicker_OneKeyReplacesOutsiderByMember(t *testing.T) {
-	s := typeLines(atNomineePicker(t, "club"), "Mr Pike")
-	wantNominees(s, "")
-	wantNominees(s.Press("down", "down", "enter"), "Mr Pike")
-	s.WantWrapped("If you meant the member Gus Pike, press Ctrl+Y.")
-	wantNominees(s.Press("ctrl+y"), "@Gus Pike")
-
-	typeLines(s, "Mrs Marsh").Press("ctrl+y")
-	wantNominees(s, "@Gus Pike + Mrs Marsh")
-}
-
 func TestNomineePicker_NamesNobodyDuringConfidentialItem(t *testing.T) {
 	h := newSitting(t, "club", electionItem)
 	h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true})

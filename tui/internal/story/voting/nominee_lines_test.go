@@ -213,11 +213,6 @@ func TestNomineePicker_ProposerDoesNotSwallowNextNominee(t *testing.T) {
 	s.Want("” + Ivo Lake")
 }
 
-func TestNomineePicker_SaysThatOutsiderResemblesMember(t *testing.T) {
-	s := typeLines(openSitting(t, electionSitting(t, lang.English)).Press("f4"), "Mrs Marsh")
-	s.Want("not as the member Dev Marsh")
-}
-
 func TestNomineePicker_PunctuationAloneNominatesNobody(t *testing.T) {
 	h := electionSitting(t, lang.English)
 	for _, typed := range seeded.Sample([]string{";", ", ;", "(", ", proposed by Gus", "( , ) and &"}) {

@@ -86,7 +86,7 @@ func sitesIn(source file) (sites []site) {
 				sites = append(sites, site{name: folder + "." + receiver, file: source.name})
 			}
 		}
-		if function == "screen/attendance.ReadTellers" { // its picker reads a line, and never opens
+		if function == "screen/attendance.TellerPicker" { // its picker reads a line, and never opens
 			continue
 		}
 		for node := range ast.Preorder(declaration) {

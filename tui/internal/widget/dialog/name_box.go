@@ -69,6 +69,7 @@ func fitsAfterTitle(m who.Match) bool {
 type NameReadings struct {
 	Rows   []Option // those for listed people come first
 	Guess  string   // the label of the row that [YesKey] takes, or ""
+	Sure   string   // the label of the row that Enter would record without a question, or ""
 	Prompt string   // see [Reading.Prompt]
 	// IsOnlyNames is true if the line seems to hold nothing else.
 	IsOnlyNames bool
@@ -81,6 +82,10 @@ type NameReadings struct {
 func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 	SetLine(p, typed)
 	r.Prompt, r.IsOnlyNames = p.reading.Prompt, p.holdsOnlyNames()
+	if l, _ := p.line(); IsSureName(p, l, true) && len(p.shown) > 0 {
+		r.Sure = p.options[p.shown[p.cursor]].Label
+	}
+
 	m := p.names.directory.Find(typed)
 	r.IsOneName, r.Parts = m.Fit != who.None || p.findsListed(), p.namesListedIn(typed)
 	if fitsAfterTitle(m) && m.Near == nil {
@@ -170,10 +175,28 @@ func (p *Pick) rowsForWordsOf(f widget.Frame, typed string) (rows []Option) {
 	return rows
 }
 
+// Lists reports whether called is all of a name that p completes, with or without a post.
+func (p *Pick) Lists(called string) bool {
+	called, _ = who.CutPost(called)
+	m := p.names.directory.Find(called)
+	return m.Fit == who.Sure && m.IsWhole
+}
+
+// HasResembling reports whether the new name called may stand for somebody whom p lists.
+func (p *Pick) HasResembling(called string) bool { return p.names.directory.Resembling(called) != nil }
+
+// RowsResembling returns the rows of the people whom the new name called may stand for. It leaves the filter text
+// of p undefined.
+func (p *Pick) RowsResembling(f widget.Frame, called string) []Option {
+	return p.withRowsOf(f, nil, p.names.directory.Resembling(called), called)
+}
+
+// MostNamesakes is the number of people that a question offers for one doubtful name.
+const MostNamesakes = 4
+
 // withRowsOf returns rows with a row for each of the first few namesakes. typed gives their further facts.
 func (p *Pick) withRowsOf(f widget.Frame, rows []Option, namesakes []*who.Entry, typed string) []Option {
-	const mostNamesakes = 4
-	for _, e := range namesakes[:min(len(namesakes), mostNamesakes)] {
+	for _, e := range namesakes[:min(len(namesakes), MostNamesakes)] {
 		if !slices.ContainsFunc(rows, func(o Option) bool { return o.Label == e.Name }) {
 			SetLine(p, e.Name)
 			rows = append(rows, p.readingRows(f, typed)[0])

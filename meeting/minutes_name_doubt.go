@@ -1,0 +1,74 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// NameDoubted marks a new nominee, teller or speaker who may be a listed person under another name, as "Liz Turner"
+// may be Elizabeth Turner. The entry counts as it was typed. It is also a [NameLine] until the secretary answers
+// for it or changes it.
+type NameDoubted struct {
+	List  NameList `json:"list"`
+	Entry ID       `json:"entry"`
+}
+
+var _ = registerEvent[NameDoubted]()
+
+// Kind returns the name and version of the event in the record.
+func (NameDoubted) Kind() string { return "name-doubted/1" }
+
+func (NameDoubted) isUndoneWithPreviousEvent() bool { return true }
+
+func (b NameDoubted) check(*Meeting, time.Time) error { // a correction may take its entry away
+	return refuseIf(b.List == "" || b.Entry == "", ErrEmpty)
+}
+
+func (b NameDoubted) apply(m *Meeting, e Event) {
+	l := NameLine{
+		List: b.List, Key: NameMark{List: b.List}.Key(b.Entry), Text: m.nameOfEntry(b.List, b.Entry),
+		Section: ItemSection(m.currentItemID()), Entry: b.Entry, seq: e.Seq,
+	}
+	m.nameDoubts = append(slices.Clip(m.nameDoubts), l)
+}
+
+// doubtedNames returns the lines of the doubted entries that are still as they were typed, and have no answer.
+func (m *Meeting) doubtedNames() (lines []NameLine) {
+	for _, l := range m.nameDoubts {
+		_, isAnswered := m.nameAnswer(l.Key)
+		if !isAnswered && l.Text != "" && l.Text == m.nameOfEntry(l.List, l.Entry) {
+			lines = append(lines, l)
+		}
+	}
+	return lines
+}
+
+// nameOfEntry returns the name of the nominee, teller or speaker in list who has the given ID. It returns "" if
+// there is no such entry, or if it has been withdrawn.
+func (m *Meeting) nameOfEntry(list NameList, id ID) string {
+	switch list {
+	case TellerList:
+		return findByID(m.With(HeadTeller, Teller), id).Person.Called()
+	case SpeakerList:
+		if s := m.findSpeech(id); s != nil && !s.Withdrawn {
+			return s.Speaker
+		}
+		return ""
+	}
+
+	if n := findByID(cmp.Or(m.Election(ID(list)), &Election{}).Nominees, id); n != nil && n.Standing == Eligible {
+		return m.NomineeName(n)
+	}
+	return ""
+}
+
+// checkMayReplaceNominee is like [Meeting.checkNominationsOpen] for a change to the nominee with the given ID.
+// In a closed list, the answer about a doubted nominee may still replace that nominee.
+func (m *Meeting) checkMayReplaceNominee(e *Election, id ID) error {
+	l := findFunc(m.nameDoubts, func(l NameLine) bool { return l.Entry == id })
+	if _, isAnswered := m.nameAnswer(l.Key); e.Closed && isAnswered {
+		return refuseIf(m.hasLapsed(l.List, l.seq, m.seqsOfNames()), ErrListFrozen, e.Name)
+	}
+	return m.checkNominationsOpen(e)
+}

@@ -1,0 +1,206 @@
+package boxes_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/text"
+)
+
+// This file tests the mark on a new name that resembles a listed one, and the answer that types another name.
+
+func wantMarks(s *story.Story, want int) {
+	s.T.Helper()
+	s.Assert(len(s.M().NameLines()) == want, "the marks are %v, want %d", s.M().NameLines(), want)
+}
+
+// retype answers the open question with a name that it does not offer.
+func retype(s *story.Story, typed string) *story.Story {
+	s.T.Helper()
+	for range len(questionIn(s).Names) + 1 {
+		s.Press("down")
+	}
+	return typeLines(s.Press("enter"), typed)
+}
+
+func TestDoubtedName_IsRecordedAsTypedUntilAnswered(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ list, typed, member string }{
+		{"club", "Mrs. Marsh", "Cyril Marsh"},
+		{"club", "Ted Lake", "Edwin Lake"},
+		{"club", "Molly Stoen", "Mary Stone"},
+		{"club", "Mr Pete Vane", "Noreen Vane"},
+		{"school", "Trần Văn Bảo", "Trần Quốc Bảo"},
+	} {
+		s := typeLines(atNomineePicker(t, c.list), c.typed, "Zoe Quill")
+		wantNominees(s, c.typed+" + Zoe Quill")
+		wantTypedLines(s)
+		s.Want("Shift+F4", "“"+c.typed+"”")
+
+		kill(s)
+		settle(s, map[string]string{c.typed: c.member})
+		wantNominees(s, "@"+c.member+" + Zoe Quill")
+		storytest.WantText(t, printedMinutes(s), c.member, "!"+c.typed)
+		s.WantNot("Shift+F4")
+
+		wantNominees(s.Press("ctrl+z"), c.typed+" + Zoe Quill")
+		wantMarks(s, 1)
+	}
+}
+
+func TestDoubtedName_OthersGetNoMark(t *testing.T) {
+	t.Parallel()
+	wantMarks(typeLines(atNomineePicker(t, "club"), "Flora Quill", "Mrs Adair", "Peter Tandy", "marsh"), 0)
+	wantMarks(typeLines(atNomineePicker(t, "school"), "Kiều Văn Bảo", "Trần Văn Mít", "Lê Văn Dũng"), 0)
+
+	s := typeLines(atNomineePicker(t, "club"), "Mr Pike").Press("down", "down", "enter")
+	wantNominees(s, "Mr Pike")
+	wantMarks(s, 0)
+}
+
+func TestDoubtedName_GoesWithItsNomination(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "flora", "Ted Lake").Press("ctrl+z")
+	wantNominees(s, "@Flora Wren")
+	wantMarks(s, 0)
+}
+
+func TestDoubtedName_BlindAnswersKeepIt(t *testing.T) {
+	t.Parallel()
+	for _, key := range []string{"ctrl+y", "ctrl+n"} {
+		s := typeLines(atNomineePicker(t, "club"), "Mrs Marsh").Press("ctrl+y")
+		wantNominees(s.Press("shift+f4", "enter", key), "Mrs Marsh")
+		wantTypedLines(s)
+		wantMarks(s, 0)
+	}
+}
+
+func TestDoubtedName_CostsF4NoPress(t *testing.T) {
+	t.Parallel()
+	presses := func(nominee string) (n int) {
+		s := typeLines(atNomineePicker(t, "club"), nominee)
+		for ; s.M().LastRound(s.M().Elections[0]) == nil; n++ {
+			s.Assert(n < 5, "the election does not end")
+			s.Press("f4")
+		}
+		wantMarks(s, 0)
+		return n
+	}
+	if got, want := presses("Ted Lake"), presses("Zoe Quill"); got != want {
+		t.Errorf("the election takes %d presses, want %d", got, want)
+	}
+}
+
+func TestDoubtedName_KeepsSponsorsInClosedList(t *testing.T) {
+	t.Parallel()
+	s := typeLines(typeLines(atNomineePicker(t, "club"), "Ted Lake").Press("tab"), "Ada Reed", "Gus Pike")
+	s.Press("f4", "f4").Want("unopposed", "Shift+F4", "“Ted Lake”")
+
+	s.Press("shift+f4").WantNot("Del") // a closed list needs a candidate
+	s.Press("down", "enter")
+	wantNominees(s, "@Edwin Lake < Ada Reed ^ Gus Pike")
+	s.Want("Edwin Lake")
+	storytest.WantText(t, printedMinutes(s), "Edwin Lake", "!Ted", "!reopened")
+}
+
+func TestDoubtedName_RepeatOfNomineeLeavesList(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "edwin", "Ted Lake", "flora").Press("shift+f4")
+	answer(s, "Edwin Lake (already")
+	wantNominees(s, "@Edwin Lake + @Flora Wren")
+	s.WantNot("Ted Lake")
+}
+
+func TestDoubtedName_LongerLineOffersMemberWithItsProposer(t *testing.T) {
+	t.Parallel()
+	const typed = "Ted Lake, proposed by Ada"
+	s := settle(typeLines(atNomineePicker(t, "club"), typed), map[string]string{typed: "Edwin Lake"})
+	wantNominees(s, "@Edwin Lake < Ada Reed")
+	typeLines(s, "Sam Wren, proposed by Ada").Press("ctrl+y")
+	wantNominees(s, "@Edwin Lake < Ada Reed + Sam Wren < Ada Reed")
+}
+
+func TestDoubtedName_SpeakerIsAskedAboutOnce(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atSpeakers(t, "club"), "Mrs Holt", "Ted Lake", "Ted Lake")
+	wantMarks(s, 3)
+	settle(s, map[string]string{"Mrs Holt": "“Mrs Holt", "Ted Lake": "Edwin Lake"})
+
+	wantMarks(typeLines(s, "Mrs Holt"), 0)
+	s.Assert(speakers(s) == "Mrs Holt, Edwin Lake, Edwin Lake, Mrs Holt", "the speakers are %s", speakers(s))
+	s.Assert(s.M().Speeches[1].Unit != "", "the speech is no member's")
+}
+
+func TestDoubtedName_HeadTellerKeepsRole(t *testing.T) {
+	t.Parallel()
+	s := typeLines(goToHeadTeller(newSitting(t, "school", electionItem).open()), "Trần Văn Bảo", "Lê Văn Dũng")
+	wantMarks(s, 1)
+	settle(s, map[string]string{"Trần Văn Bảo": "Trần Quốc Bảo"})
+
+	heads := s.M().With(meeting.HeadTeller)
+	s.Assert(len(heads) == 1 && heads[0].Person.Name == "Trần Quốc Bảo", "the heads are %v", heads)
+}
+
+func TestDoubtedName_ConfidentialStripNamesNobody(t *testing.T) {
+	t.Parallel()
+	h := newSitting(t, "club", electionItem)
+	h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true})
+	s := h.open()
+	s.UseOneScreen()
+	typeLines(s.Press("f4"), "Ted Lake").WantNot("Lake")
+	s.Press("shift+f4", "ctrl+r", "down", "enter").Want(text.NameNeedsF9[lang.English])
+	s.WantNot("Lake")
+	wantNominees(s, "Ted Lake")
+}
+
+func TestDoubtedName_ListAndQuestion(t *testing.T) {
+	t.Parallel()
+	for list, typed := range map[string]string{"club": "Ted Lake", "school": "Trần Văn Bảo"} {
+		typeLines(atNomineePicker(t, list), "Zoe Quill", typed).Press("shift+f4").Golden(list)
+
+		s := mirroredNominees(t, list)
+		s.Resize(68, 18)
+		typeLines(s, "Zoe Quill", typed).Press("shift+f4").Golden(list + "-mirrored")
+	}
+}
+
+func TestRetypedName_TakesPlaceOfLine(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Ted", "Zoe quil", "Polly Vane", "flora").Press("shift+f4")
+	retype(retype(retype(s, "edw"), "Zoe Quill"), "Mary Stone")
+	wantNominees(s, "@Edwin Lake + Zoe Quill + @Mary Stone + @Flora Wren")
+	wantTypedLines(s)
+	s.Want("Nominate: Treasurer")
+}
+
+func TestRetypedName_IsAskedAboutIfDoubtful(t *testing.T) {
+	t.Parallel()
+	s := retype(typeLines(atSpeakers(t, "club"), "the lady from plot nine"), "Tandy")
+	s.Assert(speakers(s) == "", "the speakers are %s", speakers(s))
+	answer(s, "June Tandy")
+	s.Assert(speakers(s) == "June Tandy", "the speakers are %s", speakers(s))
+	wantTypedLines(s)
+}
+
+func TestRetypedName_KillOrEscKeepsLine(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Ted").Press("down", "down", "enter")
+	s.Type("Edwin")
+	kill(s)
+	s.Press("down", "down", "enter", "esc")
+	wantNominees(s, "")
+	wantTypedLines(s, "Ted")
+	wantMarks(s, 1)
+}
+
+func TestRetypedName_IsHiddenFromRoom(t *testing.T) {
+	t.Parallel()
+	s := typeLines(mirroredNominees(t, "club"), "Ted").Press("down", "down", "enter")
+	s.WantNot("Ted")
+	s.Type("Edwin")
+	s.WantNot("Edwin")
+	wantNominees(s.Press("enter"), "@Edwin Lake")
+}

@@ -10,8 +10,7 @@ import (
 // may be Elizabeth Turner. The entry counts as it was typed. It is also a [NameLine] until the secretary answers
 // for it or changes it.
 type NameDoubted struct {
-	List  NameList `json:"list"`
-	Entry ID       `json:"entry"`
+	Entry ID `json:"of"`
 }
 
 var _ = registerEvent[NameDoubted]()
@@ -21,16 +20,34 @@ func (NameDoubted) Kind() string { return "name-doubted/1" }
 
 func (NameDoubted) isUndoneWithPreviousEvent() bool { return true }
 
-func (b NameDoubted) check(*Meeting, time.Time) error { // a correction may take its entry away
-	return refuseIf(b.List == "" || b.Entry == "", ErrEmpty)
+func (b NameDoubted) check(*Meeting, time.Time) error { // without its entry it marks nothing, and stops no correction
+	return refuseIf(b.Entry == "", ErrEmpty)
 }
 
 func (b NameDoubted) apply(m *Meeting, e Event) {
-	l := NameLine{
-		List: b.List, Key: NameMark{List: b.List}.Key(b.Entry), Text: m.nameOfEntry(b.List, b.Entry),
+	mark := NameMark{List: m.listOfEntry(b.Entry)}
+	m.nameDoubts = append(slices.Clip(m.nameDoubts), NameLine{
+		NameMark: mark, Key: mark.Key(b.Entry), Text: m.nameOfEntry(mark.List, b.Entry),
 		Section: ItemSection(m.currentItemID()), Entry: b.Entry, seq: e.Seq,
+	})
+}
+
+// listOfEntry returns the list of the nominee, officer or speech with the given ID, or "" if there is none. Any
+// officer counts as a teller, because a correction may change the role.
+func (m *Meeting) listOfEntry(id ID) NameList {
+	switch {
+	case indexByID(m.Officers, id) >= 0:
+		return TellerList
+	case m.findSpeech(id) != nil:
+		return SpeakerList
 	}
-	m.nameDoubts = append(slices.Clip(m.nameDoubts), l)
+
+	for _, e := range m.Elections {
+		if indexByID(e.Nominees, id) >= 0 {
+			return NameList(e.ID)
+		}
+	}
+	return ""
 }
 
 // doubtedNames returns the lines of the doubted entries that are still as they were typed, and have no answer.

@@ -23,10 +23,10 @@ func init() {
 	}
 	goldenRecords["name-doubted"] = func(r *harness) {
 		r.beginWithOffices()
-		r.do(SpeechQueued{ID: "liz", Speaker: "Liz Sample"}, NameDoubted{SpeakerList, "liz"})
+		r.do(SpeechQueued{ID: "liz", Speaker: "Liz Sample"}, NameDoubted{"liz"})
 	}
 
-	doubt := NameDoubted{SpeakerList, "liz"}
+	doubt := NameDoubted{"liz"}
 	sampleBodies = append(sampleBodies,
 		func(*harness) Body { return NameLineAnswered{Line: speaker} }, func(*harness) Body { return doubt })
 	outcomeTable = append(outcomeTable, "name-line-answered/1 +", "name-doubted/1 +")

@@ -18,8 +18,6 @@ var _ = registerEvent[NameDoubted]()
 // Kind returns the name and version of the event in the record.
 func (NameDoubted) Kind() string { return "name-doubted/1" }
 
-func (NameDoubted) isUndoneWithPreviousEvent() bool { return true }
-
 func (b NameDoubted) check(*Meeting, time.Time) error { // without its entry it marks nothing, and stops no correction
 	return refuseIf(b.Entry == "", ErrEmpty)
 }

@@ -34,7 +34,7 @@ func WithDoubt(c *ui.Context, r ui.Record) ui.Record {
 		return r
 	}
 
-	r.Bodies = append(meeting.AsOneAction(r.Bodies...), meeting.NameDoubted{Entry: added[0]})
+	r.Bodies = append(slices.Clip(r.Bodies), meeting.EventsJoined{}, meeting.NameDoubted{Entry: added[0]})
 	return r
 }
 

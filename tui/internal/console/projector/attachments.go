@@ -46,5 +46,5 @@ func (p *Projector) offerToOpen(c *ui.Context, scene roomview.Scene) request.Req
 
 	open := request.Try(func() error { return p.opts.OpenAttachment(a) })
 	question := dialog.NewConfirm(a.Title, []string{c.T(text.ShowLacksPictures)}, c.T(text.ShowByOpening), open)
-	return ui.OpenDialog{Dialog: question.CanWait()}
+	return ui.OpenDialog{Dialog: question.Guarded().CanWait()} // the other program would take whatever is typed next
 }

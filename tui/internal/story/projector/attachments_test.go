@@ -124,17 +124,18 @@ func TestAttachment_FailedPageLeavesTitle(t *testing.T) {
 func TestAttachment_PlainTerminalShowsTitleAndOffersToOpen(t *testing.T) {
 	s := story.OpenMirrored(t, atSlides()).Press("f4")
 	s.WantRoom(roomview.TextState, "trình chiếu")
-	s.Press("enter")
+	s.Press("ctrl+y")
 	s.Assert(slices.Equal(s.Backend.Opened, []string{"trình chiếu"}), "it opened %q", s.Backend.Opened)
 }
 
 func TestAttachment_F4MovesOnFromOfferToOpen(t *testing.T) {
-	for _, answer := range []string{"enter", "esc", "f4"} {
+	for _, answer := range []string{"ctrl+y", "esc", "f4"} {
 		s := story.OpenMirrored(t, atSlides())
 		show := s.App.Controls().NextStep()
 		s.Press("f4")
 		s.Press(answer)
 		s.Assert(s.App.Controls().NextStep() != show, "after %s, F4 would show the file again", answer)
+		s.Assert((s.Backend.Opened != nil) == (answer == "ctrl+y"), "after %s, it opened %q", answer, s.Backend.Opened)
 	}
 }
 

@@ -93,7 +93,7 @@ type NomineeChanged struct {
 }
 
 // NomineeRemoved removes a nomination that was entered by mistake, while the
-// list is open. Unlike a withdrawal, it leaves no trace in the minutes.
+// list is open or after a [NameDoubted]. Unlike a withdrawal, it leaves no trace in the minutes.
 type NomineeRemoved struct {
 	Election ID `json:"title"`
 	Nominee  ID `json:"nominee"`

@@ -18,9 +18,8 @@ var _ = registerEvent[NameDoubted]()
 // Kind returns the name and version of the event in the record.
 func (NameDoubted) Kind() string { return "name-doubted/1" }
 
-func (b NameDoubted) check(*Meeting, time.Time) error { // without its entry it marks nothing, and stops no correction
-	return refuseIf(b.Entry == "", ErrEmpty)
-}
+// check accepts any entry, because a correction may have taken it away.
+func (b NameDoubted) check(*Meeting, time.Time) error { return refuseIf(b.Entry == "", ErrEmpty) }
 
 func (b NameDoubted) apply(m *Meeting, e Event) {
 	mark := NameMark{List: m.listOfEntry(b.Entry)}
@@ -51,29 +50,45 @@ func (m *Meeting) listOfEntry(id ID) NameList {
 // doubtedNames returns the lines of the doubted entries that are still as they were typed, and have no answer.
 func (m *Meeting) doubtedNames() (lines []NameLine) {
 	for _, l := range m.nameDoubts {
-		_, isAnswered := m.nameAnswer(l.Key)
-		if !isAnswered && l.Text != "" && l.Text == m.nameOfEntry(l.List, l.Entry) {
-			lines = append(lines, l)
+		if _, isAnswered := m.nameAnswer(l.Key); isAnswered || !m.isAsTyped(l) {
+			continue
 		}
+		if e := m.Election(ID(l.List)); e != nil { // it may have been typed under another item
+			l.Section = cmp.Or(m.confidentialSectionOf(e), l.Section)
+		}
+		lines = append(lines, l)
 	}
 	return lines
 }
 
+// confidentialSectionOf returns the section of the item in which e is voted on, or "" if that item is public.
+func (m *Meeting) confidentialSectionOf(e *Election) SectionID {
+	if item := m.ItemForElection(e.ID); m.OutermostConfidentialItem(item) != nil {
+		return ItemSection(item)
+	}
+	return ""
+}
+
+// isAsTyped reports whether the entry of l still has the name that was doubted.
+func (m *Meeting) isAsTyped(l NameLine) bool {
+	return l.Text != "" && l.Text == m.nameOfEntry(l.List, l.Entry)
+}
+
 // nameOfEntry returns the name of the nominee, teller or speaker in list who has the given ID. It returns "" if
-// there is no such entry, or if it has been withdrawn.
+// there is no such entry, if it has been withdrawn, or if it is linked to a member.
 func (m *Meeting) nameOfEntry(list NameList, id ID) string {
 	switch list {
 	case TellerList:
 		return findByID(m.With(HeadTeller, Teller), id).Person.Called()
 	case SpeakerList:
-		if s := m.findSpeech(id); s != nil && !s.Withdrawn {
+		if s := m.findSpeech(id); s != nil && !s.Withdrawn && s.Unit == "" {
 			return s.Speaker
 		}
 		return ""
 	}
 
 	if n := findByID(cmp.Or(m.Election(ID(list)), &Election{}).Nominees, id); n != nil && n.Standing == Eligible {
-		return m.NomineeName(n)
+		return n.Name
 	}
 	return ""
 }
@@ -82,7 +97,7 @@ func (m *Meeting) nameOfEntry(list NameList, id ID) string {
 // In a closed list, the answer about a doubted nominee may still replace that nominee.
 func (m *Meeting) checkMayReplaceNominee(e *Election, id ID) error {
 	l := findFunc(m.nameDoubts, func(l NameLine) bool { return l.Entry == id })
-	if _, isAnswered := m.nameAnswer(l.Key); e.Closed && isAnswered {
+	if answer, _ := m.nameAnswer(l.Key); e.Closed && answer.IsTaken && m.isAsTyped(l) {
 		return refuseIf(m.hasLapsed(l.List, l.seq, m.seqsOfNames()), ErrListFrozen, e.Name)
 	}
 	return m.checkNominationsOpen(e)

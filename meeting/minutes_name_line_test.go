@@ -56,3 +56,25 @@ func TestNameLineAnswered_HidesLineUntilUndone(t *testing.T) {
 		t.Error("the line has not returned")
 	}
 }
+
+func TestNameDoubted_LapsesInEveryVoteOfCombinedPaper(t *testing.T) {
+	r := newHarness(t)
+	r.beginWithOffices()
+	r.do(ElectionAdded{NewElection{ID: "a", Name: "Giải A", Rule: newRule(SecretPapers, 1)}},
+		ElectionAdded{NewElection{ID: "b", Name: "Giải B", Rule: newRule(SecretPapers, 1)}},
+		Nominated{"a", NewNominee{ID: "n1", Unit: "u1"}}, Nominated{"b", NewNominee{ID: "n2", Name: "Liz Sample"}},
+		NameDoubted{"n2"}, NominationsClosed{"a"}, NominationsClosed{"b"})
+	lines := r.m.NameLines()
+	if len(lines) != 1 {
+		t.Fatalf("the lines are %v", lines)
+	}
+
+	r.do(RoundOpened{ID: "r1", Election: "a", With: []RoundOpened{{ID: "r2", Election: "b"}}})
+	if lines := r.m.NameLines(); len(lines) != 0 {
+		t.Errorf("the lines are %v", lines)
+	}
+	r.do(NameLineAnswered{Line: lines[0].Key, IsTaken: true})
+	if r.m.Check(NomineeChanged{Election: "b", ID: "n2", Unit: "u2"}, r.now) == nil {
+		t.Error("the nominee can be replaced during the vote")
+	}
+}

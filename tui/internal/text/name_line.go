@@ -52,8 +52,11 @@ var (
 	NameIsAnother    = lang.Text{"Gõ tên khác…", "Type another name…"}
 	NameMeant        = lang.Text{"Bạn muốn ghi ai?", "Whom did you mean?"}
 	NameStaysNew     = lang.Text{"tên mới", "new name"}
-	NameChoose       = lang.Text{"chọn tên", "choose a name"}
-	NameIsRemark     = lang.Text{"là ý kiến", "a remark"}
-	NameDelete       = lang.Text{"xóa", "delete"}
-	NameLater        = lang.Text{"để sau", "later"}
+	NameLineIsGone   = lang.Text{
+		"Dòng ấy đã được trả lời hoặc xóa. Chưa ghi thêm gì.", "That line is answered or gone. Nothing was recorded.",
+	}
+	NameChoose   = lang.Text{"chọn tên", "choose a name"}
+	NameIsRemark = lang.Text{"là ý kiến", "a remark"}
+	NameDelete   = lang.Text{"xóa", "delete"}
+	NameLater    = lang.Text{"để sau", "later"}
 )

@@ -5,7 +5,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -14,28 +16,35 @@ import (
 // This file marks a new name that resembles a listed one, and replaces it if the secretary says so.
 
 // WithDoubt returns r with a [meeting.NameDoubted], if r adds one new name that may stand for a listed person. An
-// answer about a line gets none, because the secretary has seen the choice.
+// answer about a line gets none, because the secretary has seen the choice. Nor does a winner, who cannot change.
 func WithDoubt(c *ui.Context, r ui.Record) ui.Record {
 	_, isAnswer := ui.FirstRecordedBy[meeting.NameLineAnswered](r)
-	added := addedBy(r.Bodies)
-	if len(added) != 1 || isAnswer || !c.TakesNameLines() || c.Meeting.Phase() != meeting.Running {
+	opensVote := slices.ContainsFunc(r.Bodies, func(b meeting.Body) bool { return meeting.VotesOpenedBy(b) != nil })
+	added, isLive := addedBy(r.Bodies), c.TakesNameLines() && c.Meeting.Phase() == meeting.Running
+	if len(added) != 1 || isAnswer || opensVote || !isLive {
 		return r
 	}
 
-	l, exists := newNameIn(c.Meeting, r.Bodies)
-	if !exists {
-		return r
+	if l, exists := newNameIn(c.Meeting, r.Bodies); exists && isDoubted(c, l) {
+		r.Bodies = append(slices.Clip(r.Bodies), meeting.EventsJoined{}, meeting.NameDoubted{Entry: added[0]})
 	}
+	return r
+}
+
+// isDoubted reports whether the new name l may stand for a listed person.
+func isDoubted(c *ui.Context, l meeting.NameLine) bool {
+	list := people.Candidates
+	if l.List == meeting.SpeakerList {
+		list = people.Attendees
+	}
+	directory := who.New(list(c))
 
 	// A name that was recorded earlier has had its question, unless it still has its mark.
+	called, _ := who.CutPost(l.Text)
+	m := directory.Find(called)
 	isMarked := func(other meeting.NameLine) bool { return other.Entry != "" && name.Equal(other.Text, l.Text) }
-	picker := pickerFor(c, l)
-	if (picker.Lists(l.Text) && !slices.ContainsFunc(c.NameLines(), isMarked)) || !picker.HasResembling(l.Text) {
-		return r
-	}
-
-	r.Bodies = append(slices.Clip(r.Bodies), meeting.EventsJoined{}, meeting.NameDoubted{Entry: added[0]})
-	return r
+	isKnown := m.Fit == who.Sure && m.IsWhole && !slices.ContainsFunc(c.NameLines(), isMarked)
+	return !isKnown && directory.Resembling(l.Text) != nil
 }
 
 // newNameIn returns the list and the text of the nominee, teller or speaker that bodies add. It reports false if
@@ -72,7 +81,7 @@ func changeOfEntry(c *ui.Context, l meeting.NameLine, changes ...meeting.Body) (
 		r.Then = nominations.NominateAnother(e.ID)
 	}
 
-	_, err := c.Preview(append([]meeting.Body{meeting.NameLineAnswered{Line: l.Key}}, changes...)...)
+	_, err := c.Preview(append([]meeting.Body{meeting.NameLineAnswered{Line: l.Key, IsTaken: true}}, changes...)...)
 	return r, changes != nil && err == nil
 }
 
@@ -84,10 +93,12 @@ func replacing(m *meeting.Meeting, l meeting.NameLine, bodies []meeting.Body) (c
 		return nil
 	}
 
+	if e := m.Election(meeting.ID(l.List)); e != nil {
+		return nominations.ReplacingNominee(m, e, l.Entry, bodies)
+	}
+
 	for _, b := range bodies {
 		switch b := b.(type) {
-		case meeting.Nominated:
-			changes = append(changes, replacingNominee(m.Election(b.Election), l.Entry, b.NewNominee)...)
 		case meeting.OfficerAdded:
 			old := m.With(meeting.HeadTeller, meeting.Teller)[l.At]
 			old.Person = b.Person
@@ -96,21 +107,7 @@ func replacing(m *meeting.Meeting, l meeting.NameLine, bodies []meeting.Body) (c
 			old := m.Speeches[l.At].NewSpeech
 			old.Unit, old.Speaker = b.Unit, b.Speaker
 			changes = append(changes, meeting.SpeechChanged{NewSpeech: old})
-		case meeting.NomineePositionSet, meeting.NomineeSeconderSet: // they are for an entry that will not exist
-		default: // such as an honorific for the member
-			changes = append(changes, b)
 		}
-	}
-	return changes
-}
-
-// replacingNominee returns the payloads that make n of the nominee for e with the given ID. The sponsors stay.
-func replacingNominee(e *meeting.Election, id meeting.ID, n meeting.NewNominee) []meeting.Body {
-	old := e.Nominees[slices.IndexFunc(e.Nominees, func(n *meeting.Nominee) bool { return n.ID == id })]
-	n.ID, n.By = id, old.By
-	changes := []meeting.Body{meeting.NomineeChanged{Election: e.ID, NewNominee: n}}
-	if n.Unit != "" && old.Position != "" { // the list gives a member's position
-		changes = append(changes, meeting.NomineePositionSet{Election: e.ID, Nominee: id, With: true})
 	}
 	return changes
 }

@@ -136,7 +136,7 @@ func (a *Asker) questionAbout(c *Context, t turn, r dialog.NameReadings) *dialog
 		case !isRecord:
 			continue
 		default: // the paragraph stays if the answer has only one of its people
-			o.Result = a.answer(t, r.Parts == nil || o.IsNewName || o.Label == r.Guess, record)
+			o.Result = a.answer(t, l.Entry != "" || r.Parts == nil || o.IsNewName || o.Label == r.Guess, record)
 		}
 
 		q.Names = append(q.Names, o)
@@ -177,6 +177,16 @@ func (a *Asker) retype(t turn) WithContext {
 // answerWith returns the request that records typed in place of the line of t. If its box would not be sure of
 // typed either, the request asks again.
 func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
+	lines := c.NameLines() // the menu may have changed them since the form opened
+	at := slices.IndexFunc(lines, func(l meeting.NameLine) bool { return l.Key == t.line.Key })
+	switch {
+	case at < 0:
+		return ui.Remark(c.T(text.NameLineIsGone))
+	case lines[at].Entry != "" && lines[at].Text == typed:
+		return a.answer(t, false, ui.Record{})
+	}
+
+	t.line = lines[at]
 	t.line.Text, t.line.IsOnlyNames, t.line.IsStray = typed, true, false
 	r := read(c.Context, t.line)
 	q := a.questionAbout(c, t, r)
@@ -184,7 +194,9 @@ func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
 		return q.Names[at].Result
 	}
 
-	q.IsJustTyped, a.question = false, q
+	// The record has none of these words, so only a name answers for them.
+	q.IsJustTyped, q.IsRecorded, q.Remark, q.Delete = false, false, nil, nil
+	q.Note, a.question = cmp.Or(r.Prompt, c.T(text.NameMeant)), q
 	return ui.OpenDialog{Dialog: q}
 }
 
@@ -329,12 +341,12 @@ func placeOf(c *ui.Context, l meeting.NameLine) string {
 }
 
 // answer returns the request that records the answer about the line of t as one action. If isTaken is true, the
-// paragraph leaves the minutes. r, which may be empty, records the entries in its place.
+// paragraph or the entry goes. r, which may be empty, records the entries in its place.
 func (a *Asker) answer(t turn, isTaken bool, r ui.Record) WithContext {
 	return func(c *Context) request.Request {
 		l := t.line
 		added := addedBy(r.Bodies)
-		answered := meeting.NameLineAnswered{Line: l.Key, IsTaken: isTaken && isParagraph(l)}
+		answered := meeting.NameLineAnswered{Line: l.Key, IsTaken: isTaken}
 		for _, id := range added {
 			answered.Names = append(answered.Names, string(id))
 		}

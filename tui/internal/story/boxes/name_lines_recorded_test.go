@@ -204,3 +204,64 @@ func TestRetypedName_IsHiddenFromRoom(t *testing.T) {
 	s.WantNot("Edwin")
 	wantNominees(s.Press("enter"), "@Edwin Lake")
 }
+
+func TestRetypedName_RecordsNothingOnceLineHasGone(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "flora", "Ted Lake").Press("shift+f4", "down", "down", "down", "enter")
+	typeLines(s.Press("shift+f4", "delete"), "Edwin Lake").Want(text.NameLineIsGone[lang.English])
+	wantNominees(s, "@Flora Wren")
+}
+
+func TestRetypedName_SecondQuestionHidesItsWords(t *testing.T) {
+	t.Parallel()
+	s := retype(typeLines(mirroredNominees(t, "club"), "Ted Lake").Press("shift+f4"), "the man who owes rent")
+	s.WantNot("owes", "Ctrl+N", "Del")
+	wantNominees(s.Press("ctrl+n", "delete", "esc"), "Ted Lake")
+	wantMarks(s, 1)
+
+	wantMarks(retype(s.Press("shift+f4"), "Ted Lake"), 0)
+}
+
+func TestRetypedName_BringsItsDetails(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Ted Lake").Press("shift+f4")
+	answer(retype(s, "Edwin Lake, proposed by Ada, seconded by Gus"), "Edwin Lake")
+	wantNominees(s, "@Edwin Lake < Ada Reed ^ Gus Pike")
+
+	s = typeLines(typeLines(atNomineePicker(t, "club"), "Ted Lake").Press("tab"), "Ted Lake", "Gus Pike")
+	wantNominees(settle(s, map[string]string{"Ted Lake": "Edwin Lake"}), "@Edwin Lake < Edwin Lake ^ Gus Pike")
+}
+
+func TestDoubtedName_StatedWinnerGetsNoMark(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club").Sign("="), "Ted Lake")
+	for presses := 0; len(s.M().Rounds) == 0; presses++ {
+		s.Assert(presses < 3, "the result is not declared")
+		s.Press("f4")
+	}
+	wantMarks(s, 0)
+}
+
+func TestDoubtedName_AnswerLeavesClosedListClosed(t *testing.T) {
+	t.Parallel()
+	for _, want := range []string{"“Ted Lake", "Edwin Lake"} {
+		s := settle(typeLines(atNomineePicker(t, "club"), "flora", "Ted Lake"), map[string]string{"Ted Lake": want})
+		m := s.Press("f4").M()
+		e := m.Elections[0]
+		err := m.Check(meeting.NomineeRemoved{Election: e.ID, Nominee: e.Nominees[1].ID}, m.Head().At)
+		s.Assert(e.Closed && err != nil, "the nominee can leave the closed list")
+	}
+}
+
+func TestDoubtedName_OfConfidentialElectionIsHiddenUnderAnyItem(t *testing.T) {
+	t.Parallel()
+	h := newSitting(t, "club", electionItem)
+	e := h.M.Elections[0]
+	h.Record(meeting.ConfidentialitySet{Item: h.M.Items[1].ID, Confidential: true},
+		meeting.ItemBegun{Item: h.M.Items[0].ID},
+		meeting.Nominated{Election: e.ID, ID: "ted", Name: "Ted Lake"}, meeting.NameDoubted{Entry: "ted"})
+	s := h.open()
+	s.UseOneScreen()
+	s.Press("shift+f4", "ctrl+r", "down", "enter").WantNot("Lake")
+	wantNominees(s, "Ted Lake")
+}

@@ -175,16 +175,6 @@ func (p *Pick) rowsForWordsOf(f widget.Frame, typed string) (rows []Option) {
 	return rows
 }
 
-// Lists reports whether called is all of a name that p completes, with or without a post.
-func (p *Pick) Lists(called string) bool {
-	called, _ = who.CutPost(called)
-	m := p.names.directory.Find(called)
-	return m.Fit == who.Sure && m.IsWhole
-}
-
-// HasResembling reports whether the new name called may stand for somebody whom p lists.
-func (p *Pick) HasResembling(called string) bool { return p.names.directory.Resembling(called) != nil }
-
 // RowsResembling returns the rows of the people whom the new name called may stand for. It leaves the filter text
 // of p undefined.
 func (p *Pick) RowsResembling(f widget.Frame, called string) []Option {

@@ -98,7 +98,7 @@ func (m *Meeting) nameOfEntry(list NameList, id ID) string {
 func (m *Meeting) checkMayReplaceNominee(e *Election, id ID) error {
 	l := findFunc(m.nameDoubts, func(l NameLine) bool { return l.Entry == id })
 	if answer, _ := m.nameAnswer(l.Key); e.Closed && answer.IsTaken && m.isAsTyped(l) {
-		return refuseIf(m.hasLapsed(l.List, l.seq, m.seqsOfNames()), ErrListFrozen, e.Name)
+		return refuseIf(m.hasLapsed(l, m.seqsOfNames()), ErrListFrozen, e.Name)
 	}
 	return m.checkNominationsOpen(e)
 }

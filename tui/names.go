@@ -44,7 +44,7 @@ func (a *App) exposureOf(section meeting.SectionID) dialog.Exposure {
 
 // routeToNames offers msg to the names, and reports whether they have used it.
 func (a *App) routeToNames(c *ui.Context, msg tea.Msg) (_ tea.Cmd, used bool) {
-	if !a.screens.IsTakingMinutes() || a.screens.Correction != nil || a.line.Gathered() != "" {
+	if !c.TakesNameLines() || a.screens.Correction != nil || a.line.Gathered() != "" {
 		return nil, false
 	}
 	if req, used := a.names.Handle(a.namesContext(c), msg); used {

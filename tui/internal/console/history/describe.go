@@ -275,11 +275,11 @@ func DescribeLatest(c *ui.Context) string {
 	return name.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summariseAction(&trail[i])
 }
 
-// isPartOfOther reports whether b only joins two other events or stores the text of a signing,
+// isPartOfOther reports whether b only joins two other events, marks a name or stores the text of a signing,
 // and so has nothing to describe.
 func isPartOfOther(b meeting.Body) bool {
 	switch b.(type) {
-	case meeting.EventsJoined, meeting.SignedTextStored:
+	case meeting.EventsJoined, meeting.SignedTextStored, meeting.NameDoubted:
 		return true
 	}
 	return false

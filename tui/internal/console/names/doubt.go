@@ -15,56 +15,75 @@ import (
 
 // This file marks a new name that resembles a listed one, and replaces it if the secretary says so.
 
-// WithDoubt returns r with a [meeting.NameDoubted], if r adds one new name that may stand for a listed person. An
-// answer about a line gets none, because the secretary has seen the choice. Nor does a winner, who cannot change.
-func WithDoubt(c *ui.Context, r ui.Record) ui.Record {
-	_, isAnswer := ui.FirstRecordedBy[meeting.NameLineAnswered](r)
-	opensVote := slices.ContainsFunc(r.Bodies, func(b meeting.Body) bool { return meeting.VotesOpenedBy(b) != nil })
-	added, isLive := addedBy(r.Bodies), c.TakesNameLines() && c.Meeting.Phase() == meeting.Running
-	if len(added) != 1 || isAnswer || opensVote || !isLive {
+// WithDoubts returns r with a [meeting.NameDoubted] for each of its new names that may stand for a listed person.
+// The answer for one name gets none, because the secretary has seen the choice. Nor does a winner, who cannot
+// change, or a long list of outsiders.
+func WithDoubts(c *ui.Context, r ui.Record) ui.Record {
+	const mostNewNames = 20
+	added := newNamesIn(c.Meeting, r.Bodies)
+	if added == nil || len(added) > mostNewNames || !c.TakesNameLines() {
 		return r
 	}
 
-	if l, exists := newNameIn(c.Meeting, r.Bodies); exists && isDoubted(c, l) {
-		r.Bodies = append(slices.Clip(r.Bodies), meeting.EventsJoined{}, meeting.NameDoubted{Entry: added[0]})
+	answer, _ := ui.FirstRecordedBy[meeting.NameLineAnswered](r)
+	opensVote := func(b meeting.Body) bool { return meeting.VotesOpenedBy(b) != nil }
+	if len(answer.Names) == 1 || slices.ContainsFunc(r.Bodies, opensVote) {
+		return r
+	}
+
+	list := people.Candidates
+	if added[0].List == meeting.SpeakerList {
+		list = people.Attendees
+	}
+	directory, marked := who.New(list(c)), c.NameLines()
+	for _, l := range added {
+		if isDoubted(directory, l.Text, marked) {
+			r.Bodies = append(slices.Clip(r.Bodies), meeting.EventsJoined{}, meeting.NameDoubted{Entry: l.Entry})
+		}
 	}
 	return r
 }
 
-// isDoubted reports whether the new name l may stand for a listed person.
-func isDoubted(c *ui.Context, l meeting.NameLine) bool {
-	list := people.Candidates
-	if l.List == meeting.SpeakerList {
-		list = people.Attendees
-	}
-	directory := who.New(list(c))
-
-	// A name that was recorded earlier has had its question, unless it still has its mark.
-	called, _ := who.CutPost(l.Text)
+// isDoubted reports whether the new name typed may stand for a person in directory. A name that was recorded
+// earlier has had its question, unless it is still among marked.
+func isDoubted(directory *who.Directory, typed string, marked []meeting.NameLine) bool {
+	called, _ := who.CutPost(typed)
 	m := directory.Find(called)
-	isMarked := func(other meeting.NameLine) bool { return other.Entry != "" && name.Equal(other.Text, l.Text) }
-	isKnown := m.Fit == who.Sure && m.IsWhole && !slices.ContainsFunc(c.NameLines(), isMarked)
-	return !isKnown && directory.Resembling(l.Text) != nil
+	isSame := func(l meeting.NameLine) bool { return l.Entry != "" && name.Equal(l.Text, typed) }
+	isKnown := m.Fit == who.Sure && m.IsWhole && !slices.ContainsFunc(marked, isSame)
+	return !isKnown && directory.Resembling(typed) != nil
 }
 
-// newNameIn returns the list and the text of the nominee, teller or speaker that bodies add. It reports false if
-// they add none, or a member.
-func newNameIn(m *meeting.Meeting, bodies []meeting.Body) (l meeting.NameLine, exists bool) {
+// newNamesIn returns the nominees, tellers and speakers that bodies add, unless they are linked to a member.
+func newNamesIn(m *meeting.Meeting, bodies []meeting.Body) (added []meeting.NameLine) {
+	add := func(list meeting.NameList, id meeting.ID, called string) {
+		added = append(added, meeting.NameLine{List: list, Entry: id, Text: called})
+	}
+	nominate := func(election meeting.ID, nominees ...meeting.NewNominee) {
+		for _, n := range nominees {
+			if e := m.Election(election); n.Unit == "" && e != nil && !e.IsChoice() {
+				add(meeting.NameList(election), n.ID, n.Name)
+			}
+		}
+	}
+
 	for _, b := range bodies {
 		switch b := b.(type) {
 		case meeting.Nominated:
-			e := m.Election(b.Election)
-			l.List, l.Text = meeting.NameList(b.Election), b.Name
-			return l, b.Unit == "" && e != nil && !e.IsChoice()
+			nominate(b.Election, b.NewNominee)
+		case meeting.NominatedAll:
+			nominate(b.Election, b.Nominees...)
 		case meeting.OfficerAdded:
-			l.List, l.Text = meeting.TellerList, b.Person.Called()
-			return l, b.Role == meeting.HeadTeller || b.Role == meeting.Teller
+			if b.Role == meeting.HeadTeller || b.Role == meeting.Teller {
+				add(meeting.TellerList, b.ID, b.Person.Called())
+			}
 		case meeting.SpeechQueued:
-			l.List, l.Text = meeting.SpeakerList, b.Speaker
-			return l, b.Unit == ""
+			if b.Unit == "" {
+				add(meeting.SpeakerList, b.ID, b.Speaker)
+			}
 		}
 	}
-	return l, false
+	return added
 }
 
 // readDoubted returns the listed people whom l, a recorded name, may stand for.
@@ -81,7 +100,7 @@ func changeOfEntry(c *ui.Context, l meeting.NameLine, changes ...meeting.Body) (
 		r.Then = nominations.NominateAnother(e.ID)
 	}
 
-	_, err := c.Preview(append([]meeting.Body{meeting.NameLineAnswered{Line: l.Key, IsTaken: true}}, changes...)...)
+	_, err := previewAnswer(c, l, changes)
 	return r, changes != nil && err == nil
 }
 
@@ -110,6 +129,49 @@ func replacing(m *meeting.Meeting, l meeting.NameLine, bodies []meeting.Body) (c
 		}
 	}
 	return changes
+}
+
+// withoutName returns c as it would be if the entry of l had no name, so that the name which is to replace it is
+// not taken for a misspelling of it. It returns c if l is a paragraph.
+func withoutName(c *ui.Context, l meeting.NameLine) *ui.Context {
+	const nobody = "?"
+	var nameless meeting.Body
+	switch {
+	case isParagraph(l):
+		return c
+	case l.List == meeting.TellerList:
+		nameless = meeting.OfficerAdded{Person: meeting.Person{Name: nobody}}
+	case l.List == meeting.SpeakerList:
+		nameless = meeting.SpeechQueued{Speaker: nobody}
+	default:
+		nameless = meeting.Nominated{Name: nobody}
+	}
+
+	changed, err := previewAnswer(c, l, replacing(c.Meeting, l, []meeting.Body{nameless}))
+	if err != nil {
+		return c
+	}
+	without := *c
+	without.Meeting = changed
+	return &without
+}
+
+// previewAnswer returns the meeting as it would be after an answer about the entry of l, which makes changes.
+func previewAnswer(c *ui.Context, l meeting.NameLine, changes []meeting.Body) (*meeting.Meeting, error) {
+	return c.Preview(append([]meeting.Body{meeting.NameLineAnswered{Line: l.Key, IsTaken: true}}, changes...)...)
+}
+
+// hasDetails reports whether the entry of l has more than a name, which its removal would lose.
+func hasDetails(m *meeting.Meeting, l meeting.NameLine) bool {
+	switch l.List {
+	case meeting.TellerList:
+		return m.With(meeting.HeadTeller, meeting.Teller)[l.At].Role == meeting.HeadTeller
+	case meeting.SpeakerList:
+		s := m.Speeches[l.At]
+		return s.State() != meeting.SpeechQueuedUp || s.Note != ""
+	}
+	n := m.Election(meeting.ID(l.List)).Nominees[l.At]
+	return n.By != "" || n.Seconder != ""
 }
 
 // removalOf returns the payload that takes the entry of l off its list.

@@ -68,6 +68,10 @@ func (a *Asker) Handle(c *Context, msg tea.Msg) (_ request.Request, used bool) {
 		return nil, true // one answer too many must not remove or replace a name
 	}
 
+	if c.Meeting.Phase() != meeting.Running { // there are no minutes to take a line
+		return nil, false
+	}
+
 	box := c.Dialogs.Traits().NameBox
 	if pressed == "ctrl+z" && last != "" && box.List == meeting.TellerList { // its field has nothing to undo
 		c.Dialogs.Close(top)

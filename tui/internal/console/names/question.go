@@ -147,12 +147,13 @@ func (a *Asker) questionAbout(c *Context, t turn, r dialog.NameReadings) *dialog
 	return q
 }
 
-// deletion returns the request that deletes the line of t, or nil if the meeting would refuse that.
+// deletion returns the request that deletes the line of t, or nil if the meeting would refuse that. One key must
+// not delete more than the question shows.
 func (a *Asker) deletion(c *ui.Context, t turn) request.Request {
 	if t.line.Entry == "" {
 		return a.answer(t, true, ui.Record{})
 	}
-	if removal, isValid := changeOfEntry(c, t.line, removalOf(t.line)); isValid {
+	if removal, isValid := changeOfEntry(c, t.line, removalOf(t.line)); isValid && !hasDetails(c.Meeting, t.line) {
 		return a.answer(t, true, removal)
 	}
 	return nil
@@ -188,7 +189,7 @@ func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
 
 	t.line = lines[at]
 	t.line.Text, t.line.IsOnlyNames, t.line.IsStray = typed, true, false
-	r := read(c.Context, t.line)
+	r := read(withoutName(c.Context, t.line), t.line)
 	q := a.questionAbout(c, t, r)
 	if at := slices.IndexFunc(q.Names, func(o dialog.Option) bool { return o.Label == r.Sure }); at >= 0 {
 		return q.Names[at].Result

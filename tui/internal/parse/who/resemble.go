@@ -1,8 +1,6 @@
 package who
 
 import (
-	"slices"
-
 	"thuky/meeting/name"
 )
 
@@ -35,7 +33,10 @@ func (d *Directory) Resembling(called string) (found []*Entry) {
 	}
 
 	queries := d.queries(words, query{})
-	bare := queries[len(queries)-1].words
+	bare := queries[len(queries)-1].words // without titles
+	if len(words) < 2 {
+		return found
+	}
 	for _, isExact := range []bool{true, false} {
 		for _, s := range d.spellings {
 			if s.by == ByName && s.isPerson && !s.isLiteral && d.sharesName(bare, s.words, isExact) {
@@ -43,22 +44,23 @@ func (d *Directory) Resembling(called string) (found []*Entry) {
 			}
 		}
 	}
-	return slices.Clip(found)
+	return found
 }
 
 // sharesName reports whether typed and listed, the words of two names, may name one person. Unless isExact is
 // true, an English surname may be misspelt.
 func (d *Directory) sharesName(typed, listed []word, isExact bool) bool {
-	if len(typed) < 2 || len(listed) < 2 {
+	if len(listed) < 2 {
 		return false
 	}
 
 	last, listedLast := typed[len(typed)-1], listed[len(listed)-1]
 	switch {
 	case d.isVietnamese: // "Trần Văn Bảo" for Trần Quốc Bảo
-		return typed[0].folded == listed[0].folded && last.folded == listedLast.folded
+		return len(typed) > 1 && typed[0].folded == listed[0].folded && last.folded == listedLast.folded
 	case isExact: // "Liz Turner" for Elizabeth Turner
 		return last.key == listedLast.key
 	}
-	return name.Slipped(listedLast.key, last.key) // "Bob McLeod" for Robert MacLeod
+	// "Bob McLeod" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
+	return last.key[0] == listedLast.key[0] && name.Slipped(listedLast.key, last.key)
 }

@@ -9,9 +9,11 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// TakesNameLines reports whether a name can be marked as doubtful. It cannot outside a meeting, in a correction or
+// TakesNameLines reports whether a name can be marked as doubtful. It cannot after the close, in a correction or
 // on an assistant's device.
-func (c *Context) TakesNameLines() bool { return c.Meeting != nil && !c.IsPast && c.Device == "" }
+func (c *Context) TakesNameLines() bool {
+	return c.Meeting != nil && c.Meeting.ClosedAt.IsZero() && !c.IsPast && c.Device == ""
+}
 
 // NameLines is like [meeting.Meeting.NameLines], but leaves out any line that the secretary has finished as a
 // sentence. It returns nil unless c [Context.TakesNameLines].

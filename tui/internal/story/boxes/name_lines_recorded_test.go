@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -30,6 +31,7 @@ func TestDoubtedName_IsRecordedAsTypedUntilAnswered(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ list, typed, member string }{
 		{"club", "Mrs. Marsh", "Cyril Marsh"},
+		{"club", "Mrs Hollt", "Ben Holt"},
 		{"club", "Ted Lake", "Edwin Lake"},
 		{"club", "Molly Stoen", "Mary Stone"},
 		{"club", "Mr Pete Vane", "Noreen Vane"},
@@ -53,7 +55,7 @@ func TestDoubtedName_IsRecordedAsTypedUntilAnswered(t *testing.T) {
 
 func TestDoubtedName_OthersGetNoMark(t *testing.T) {
 	t.Parallel()
-	wantMarks(typeLines(atNomineePicker(t, "club"), "Flora Quill", "Mrs Adair", "Peter Tandy", "marsh"), 0)
+	wantMarks(typeLines(atNomineePicker(t, "club"), "Flora Quill", "Mrs Adair", "Sam Bike", "Peter Tandy", "marsh"), 0)
 	wantMarks(typeLines(atNomineePicker(t, "school"), "Kiều Văn Bảo", "Trần Văn Mít", "Lê Văn Dũng"), 0)
 
 	s := typeLines(atNomineePicker(t, "club"), "Mr Pike").Press("down", "down", "enter")
@@ -264,4 +266,50 @@ func TestDoubtedName_OfConfidentialElectionIsHiddenUnderAnyItem(t *testing.T) {
 	s.UseOneScreen()
 	s.Press("shift+f4", "ctrl+r", "down", "enter").WantNot("Lake")
 	wantNominees(s, "Ted Lake")
+}
+
+func TestDoubtedName_IsMarkedBeforeMeeting(t *testing.T) {
+	t.Parallel()
+	list := listNamed(t, "club")
+	h := storytest.PasteAgendaFor(t, list.lang, list.key, list.addTo, "1. Welcome", "2. "+electionItem[list.lang])
+	s := typeLines(sitting{h}.open().Show(ui.NominationsScreen).Sign("+"), "Mr Pike", "Ted Lake")
+	s.Want("Shift+F4", "“Mr Pike”")
+
+	s.Press("shift+f4", "down", "enter")
+	typeLines(s, "flora")
+	wantNominees(s, "@Gus Pike + Ted Lake + @Flora Wren")
+
+	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: s.M().Items[0].ID})
+	s.Restart()
+	wantMarks(s, 1)
+}
+
+func TestDoubtedName_IsMarkedAmongSeveral(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Mrs Holt and Flora Wren").Press("ctrl+y")
+	wantNominees(settle(s, map[string]string{"Mrs Holt": "Ben Holt"}), "@Ben Holt + @Flora Wren")
+}
+
+func TestDoubtedName_OneKeyDeletesNoDetails(t *testing.T) {
+	t.Parallel()
+	s := typeLines(typeLines(atNomineePicker(t, "club"), "edwin", "Ted Lake").Press("tab"), "Ada Reed", "Gus Pike")
+	s.Press("shift+f4").WantNot("already listed", "Del")
+
+	s = typeLines(atSpeakers(t, "club"), "Mrs Holt").Press("enter", "f4", "esc", "shift+f4", "delete")
+	s.Assert(questionIn(s) != nil && s.M().Speeches[0].WasMade(), "the speech has gone")
+}
+
+func TestDoubtedName_UndoNamesOnlyNomination(t *testing.T) {
+	t.Parallel()
+	typeLines(atNomineePicker(t, "club"), "Ted Lake").Press("ctrl+z").WantNot("beside")
+}
+
+func TestRetypedName_CorrectsSpellingOfNewName(t *testing.T) {
+	t.Parallel()
+	s := retype(typeLines(atNomineePicker(t, "club"), "Tedd Lake").Press("shift+f4"), "Ted Lake")
+	wantNominees(s, "Ted Lake")
+	wantMarks(s, 0)
+
+	s = retype(typeLines(atSpeakers(t, "club"), "Tedd Lake").Press("shift+f4"), "Ted Lake")
+	s.Assert(speakers(s) == "Ted Lake", "the speakers are %s", speakers(s))
 }

@@ -266,7 +266,7 @@ func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
 
 	c, e := withListOpen(c, l.List)
 	r := pickerFor(c, l).ReadNames(c.Frame, l.Text)
-	if e == nil || (r.IsOnlyNames && !l.IsStray) {
+	if e == nil || (r.IsOneName && !l.IsStray) {
 		return r
 	}
 

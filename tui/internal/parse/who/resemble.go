@@ -1,6 +1,8 @@
 package who
 
 import (
+	"strings"
+
 	"thuky/meeting/name"
 )
 
@@ -48,7 +50,7 @@ func (d *Directory) Resembling(called string) (found []*Entry) {
 }
 
 // sharesName reports whether typed and listed, the words of two names, may name one person. Unless isExact is
-// true, an English surname may be misspelt.
+// true, an English surname may be misspelt or cut short.
 func (d *Directory) sharesName(typed, listed []word, isExact bool) bool {
 	if len(listed) < 2 {
 		return false
@@ -61,6 +63,7 @@ func (d *Directory) sharesName(typed, listed []word, isExact bool) bool {
 	case isExact: // "Liz Turner" for Elizabeth Turner
 		return last.key == listedLast.key
 	}
-	// "Bob McLeod" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
-	return last.key[0] == listedLast.key[0] && name.Slipped(listedLast.key, last.key)
+	// "Bob M" or "Bob McLeod" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
+	isMisspelt := last.key[0] == listedLast.key[0] && name.Slipped(listedLast.key, last.key)
+	return isMisspelt || strings.HasPrefix(listedLast.key, last.key)
 }

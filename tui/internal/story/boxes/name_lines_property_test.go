@@ -1,9 +1,11 @@
 package boxes_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -203,4 +205,63 @@ func TestNameLines_BlindKeysAnswerNothing(t *testing.T) {
 			s.Assert(!stops || isSpeech || isEnd, "%T has passed a name", later.Body)
 		}
 	})
+}
+
+func TestNameLines_MinutesKeepOrderOfTyping(t *testing.T) {
+	t.Parallel()
+	lists := []nameList{
+		{members: "club", lines: []nameLine{
+			{"Tandy", "June Tandy", false},
+			{"Dianna Frost", "Diana Frost", false},
+			{"Mr Pike", "Gus Pike", false},
+			{"Flora Wren", "", false},
+			{"Zoe Quill", "", false},
+			{"Mary Stone", "", false},
+			{"somebody asked about the term", asRemark, true},
+			{"It rained.", "", true},
+			{"xyz", asSlip, false},
+		}},
+		{members: "school", lines: []nameLine{
+			{"ông Bảo", "Trần Quốc Bảo", false},
+			{"chị Hà", "Phạm Thu Hà", false},
+			{"anh Hải", "Ngô Văn Hải", false},
+			{"Lê Văn Dũng", "", false},
+			{"Đinh Văn Na", "", false},
+			{"Vũ Đức Thanh", "", false},
+			{"Không có ai nêu thêm", asRemark, true},
+			{"Hội đồng thảo luận.", "", true},
+			{"xyz", asSlip, false},
+		}},
+	}
+
+	for seed := range story.Repeats(12, 600) {
+		r := run{nameList: lists[seed%2], random: rand.New(rand.NewPCG(seed, 240))}
+		r.lines = slices.Clone(r.lines)
+		r.random.Shuffle(len(r.lines), func(i, j int) { r.lines[i], r.lines[j] = r.lines[j], r.lines[i] })
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			s := atNomineePicker(t, r.members)
+			for _, l := range r.lines {
+				typeLines(s, l.typed)
+				if q := questionIn(s); q != nil && r.random.IntN(4) == 0 { // older lines stay unanswered
+					answer(s, r.answers()[q.Words])
+				}
+			}
+
+			settle(s, r.answers())
+			_, item, _ := strings.Cut(printedMinutes(s), s.M().Items[1].Name)
+			rest := item
+			for _, l := range r.lines {
+				want, found := cmp.Or(l.answer, l.typed), true
+				if l.isText {
+					want = l.typed
+				}
+				if l.answer != asSlip {
+					_, rest, found = strings.Cut(rest, want)
+				}
+				if !found {
+					t.Fatalf("%q is out of place among %v\n%s", want, r.lines, item)
+				}
+			}
+		})
+	}
 }

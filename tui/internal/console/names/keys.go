@@ -132,7 +132,8 @@ func holdsOnlyNames(c *Context, l meeting.NameLine) bool {
 
 // mayBeName reports whether typed has a word, and is neither a finished sentence nor a note.
 func mayBeName(typed dialog.Line) bool {
-	isSentence := line.IsSentence(typed.Text) || label.Detail(typed.Text).IsAttendance()
+	isFinished := line.IsSentence(typed.Text) && !line.EndsInInitial(typed.Text)
+	isSentence := isFinished || label.Detail(typed.Text).IsAttendance()
 	return line.HasWord(typed.Text) && !label.IsPrivate(typed.Text) && (typed.IsInDoubt || !isSentence)
 }
 
@@ -142,7 +143,7 @@ func (a *Asker) endLine(c *Context, box meeting.NameBox, typed dialog.Line, key 
 	section, isInSpeech, err := c.Place()
 	a.isStraying = a.isStraying && slices.ContainsFunc(c.NameLines(), isParagraph)
 	isSure := key == dialog.YesKey || dialog.IsSureName(top, typed, key != "tab")
-	isSure = isSure && (box.List != meeting.GuestList || !attendance.IsTitledLikeMember(c.Meeting, typed.Text))
+	isSure = isSure && (box.List != meeting.GuestList || !attendance.MayBeMember(c.Context, typed.Text))
 	if err != nil || !mayBeName(typed) || (isSure && !a.isStraying) {
 		return nil, false
 	}

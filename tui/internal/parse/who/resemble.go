@@ -1,9 +1,11 @@
 package who
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting/name"
+	"thuky/meeting/roster"
 )
 
 // Resembling returns the listed people whom the new name called may stand for, best first. They are those whom it
@@ -34,14 +36,16 @@ func (d *Directory) Resembling(called string) (found []*Entry) {
 		}
 	}
 
-	queries := d.queries(words, query{})
-	bare := queries[len(queries)-1].words // without titles
 	if len(words) < 2 {
 		return found
 	}
+
+	queries := d.queries(words, query{})
+	bare := queries[len(queries)-1]
 	for _, isExact := range []bool{true, false} {
 		for _, s := range d.spellings {
-			if s.by == ByName && s.isPerson && !s.isLiteral && d.sharesName(bare, s.words, isExact) {
+			isName := s.by == ByName && s.isPerson && !s.isLiteral && len(s.words) > 1
+			if isName && d.sharesName(bare, s.words, isExact) {
 				add(s.entry)
 			}
 		}
@@ -49,21 +53,58 @@ func (d *Directory) Resembling(called string) (found []*Entry) {
 	return found
 }
 
-// sharesName reports whether typed and listed, the words of two names, may name one person. Unless isExact is
-// true, an English surname may be misspelt or cut short.
-func (d *Directory) sharesName(typed, listed []word, isExact bool) bool {
-	if len(listed) < 2 {
+// sharesName reports whether q and the words of listed may name one person. Unless isExact is true, an English
+// surname may be misspelt or cut short.
+func (d *Directory) sharesName(q query, listed []word, isExact bool) bool {
+	if d.isVietnamese {
+		return sharesVietnameseName(q, listed)
+	}
+
+	last, surname := q.words[len(q.words)-1].key, listed[len(listed)-1].key
+	if isExact { // "Liz Turner" or "Elizabeth Turner-Webb" for Elizabeth Turner
+		return slices.ContainsFunc(q.words, func(w word) bool { return w.key == surname })
+	}
+
+	// "Bob M" or "Bob McLeod" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
+	return strings.HasPrefix(surname, last) || (last[0] == surname[0] && name.Slipped(surname, last))
+}
+
+// sharesVietnameseName reports whether q has the given name of listed, and a further sign of that person. The given
+// name alone is too common.
+func sharesVietnameseName(q query, listed []word) bool {
+	typed, given := q.words, listed[len(listed)-1]
+	switch n := len(typed); {
+	case q.title.length > 0 && typed[0].folded == given.folded: // "Cô Hà Kế Toán" for Phạm Thu Hà
+		return true
+	case n < 2, typed[n-1].folded != given.folded:
+		return false
+	case typed[0].folded == listed[0].folded: // "Phạm Thanh Hà"
+		return true
+	default: // "Nguyễn Thu Hà", but not for a middle name as common as Thị
+		return typed[n-2].folded == listed[len(listed)-2].folded && sexOfMiddleName(typed) == unknownSex
+	}
+}
+
+// HasFurtherPerson reports whether line names a person after a comma or a similar mark, as "Gus, Flora" and
+// "Teller: Gus" do. Such a line is not one new name with its post.
+func (d *Directory) HasFurtherPerson(line string) bool {
+	const usualLength = 3 // the words of a Vietnamese name; "Hà Nam" is a place
+	words := split(line)
+	if len(words) > mostWords {
 		return false
 	}
 
-	last, listedLast := typed[len(typed)-1], listed[len(listed)-1]
-	switch {
-	case d.isVietnamese: // "Trần Văn Bảo" for Trần Quốc Bảo
-		return len(typed) > 1 && typed[0].folded == listed[0].folded && last.folded == listedLast.folded
-	case isExact: // "Liz Turner" for Elizabeth Turner
-		return last.key == listedLast.key
+	isListed := func(h hit) bool { return h.isPerson && h.by == ByName && h.fit == Sure }
+	for end, at := len(words), len(words)-1; at > 0; at-- {
+		if !words[at].isApart() {
+			continue
+		}
+		part, text := words[at:end], line[words[at].start:words[end-1].end]
+		isNewName := d.isVietnamese && len(part) >= usualLength && roster.IsPersonName(text)
+		if isNewName || slices.ContainsFunc(d.hitsOfAll(part), isListed) {
+			return true
+		}
+		end = at
 	}
-	// "Bob M" or "Bob McLeod" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
-	isMisspelt := last.key[0] == listedLast.key[0] && name.Slipped(listedLast.key, last.key)
-	return isMisspelt || strings.HasPrefix(listedLast.key, last.key)
+	return false
 }

@@ -22,7 +22,8 @@ func (c *Context) NameLines() []meeting.NameLine {
 		return nil
 	}
 	return slices.DeleteFunc(c.Meeting.NameLines(), func(l meeting.NameLine) bool {
-		return l.Entry == "" && line.IsSentence(l.Text) && !line.IsNameWithFullStop(l.Text)
+		isName := l.Entry != "" || line.IsNameWithFullStop(l.Text) || line.EndsInInitial(l.Text)
+		return line.IsSentence(l.Text) && !isName
 	})
 }
 

@@ -157,3 +157,54 @@ func TestNameLines_RemarkIsNotGuessedToBeSpeaker(t *testing.T) {
 	s.Assert(speakers(s) == "", "the speakers are %q", speakers(s))
 	wantTypedLines(s, remark)
 }
+
+func TestNameLines_TellersFormFromMenuMinutesSentence(t *testing.T) {
+	t.Parallel()
+	s := newSitting(t, "club", electionItem).open()
+	typeLines(s.Press("f2"), "add head teller", "Agreed without objection.")
+	wantTypedLines(s, "Agreed without objection.")
+	s.Assert(s.M().With(meeting.HeadTeller, meeting.Teller) == nil, "the sentence is a teller")
+}
+
+func TestNameLines_GuestWhoResemblesMemberIsNotLost(t *testing.T) {
+	t.Parallel()
+	for _, typed := range []string{"Mrs Holt", "Gus Pyke", "Rev Allen", "Gus Pike Arrived"} {
+		s := newSitting(t, "club", debateItem).open().Show(ui.AttendanceScreen).Press("right")
+		typeLines(s, typed).Press("ctrl+y")
+		s.Assert(guests(s) == "", "one key has added %s", guests(s))
+
+		settle(typeLines(s, "Zoe Quill"), map[string]string{typed: "“" + typed})
+		s.Assert(guests(s) == typed+", Zoe Quill", "the guests are %s", guests(s))
+	}
+}
+
+func TestNameLines_TwoPeopleAreNotOneNameWithPost(t *testing.T) {
+	t.Parallel()
+	s := settle(typeLines(atSpeakers(t, "club"), "Gus, Flora"), map[string]string{"Gus, Flora": "Gus Pike + Flora"})
+	s.Assert(len(s.M().Speeches) == 2, "the speakers are %s", speakers(s))
+
+	const pair = "Đinh Văn Na, Lý Thị Mít"
+	s = typeLines(goToHeadTeller(newSitting(t, "school", electionItem).open()), "Lê Văn Dũng", pair)
+	settle(s, map[string]string{pair: "“Đinh Văn Na” + "})
+	s.Assert(len(s.M().With(meeting.Teller)) == 2, "the tellers are %v", s.M().With(meeting.Teller))
+
+	s = typeLines(atSpeakers(t, "school"), "Đinh Văn Na, Hà Nam", "Lý Thị Mít, Trường Mầm non")
+	s.Assert(len(s.M().Speeches) == 2 && s.M().NameLines() == nil, "the speakers are %s", speakers(s))
+}
+
+func TestNameLines_InitialEndsNoSentence(t *testing.T) {
+	t.Parallel()
+	s := settle(typeLines(atSpeakers(t, "club"), "Peter T."), map[string]string{"Peter T.": "Peter Tandy"})
+	s.Assert(speakers(s) == "Peter Tandy", "the speakers are %s", speakers(s))
+}
+
+func TestNameLines_NameWithVerbMayBeSponsor(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "school"), "Lê Văn Dũng", "ông Hải giới thiệu")
+	settle(s, map[string]string{"ông Hải giới thiệu": "Lê Văn Dũng"})
+	wantNominees(s, "@Lê Văn Dũng < Ngô Văn Hải")
+
+	s = typeLines(atNomineePicker(t, "club"), "flora", "proposed by Ada", "Gus seconds that").Press("shift+f4")
+	settle(s, map[string]string{"proposed by Ada": "Flora Wren", "Gus seconds that": "Flora Wren"})
+	wantNominees(s, "@Flora Wren < Ada Reed ^ Gus Pike")
+}

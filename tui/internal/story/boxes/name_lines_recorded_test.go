@@ -35,7 +35,11 @@ func TestDoubtedName_IsRecordedAsTypedUntilAnswered(t *testing.T) {
 		{"club", "Ted Lake", "Edwin Lake"},
 		{"club", "Molly Stoen", "Mary Stone"},
 		{"club", "Mr Pete Vane", "Noreen Vane"},
+		{"club", "Ted L", "Edwin Lake"},
+		{"club", "Flora Wren-Smith", "Flora Wren"},
 		{"school", "Trần Văn Bảo", "Trần Quốc Bảo"},
+		{"school", "Nguyễn Thu Hà", "Phạm Thu Hà"},
+		{"school", "Cô Hà Kế Toán", "Phạm Thu Hà"},
 	} {
 		s := typeLines(atNomineePicker(t, c.list), c.typed, "Zoe Quill")
 		wantNominees(s, c.typed+" + Zoe Quill")
@@ -56,7 +60,7 @@ func TestDoubtedName_IsRecordedAsTypedUntilAnswered(t *testing.T) {
 func TestDoubtedName_OthersGetNoMark(t *testing.T) {
 	t.Parallel()
 	wantMarks(typeLines(atNomineePicker(t, "club"), "Flora Quill", "Mrs Adair", "Sam Bike", "Peter Tandy", "marsh"), 0)
-	wantMarks(typeLines(atNomineePicker(t, "school"), "Kiều Văn Bảo", "Trần Văn Mít", "Lê Văn Dũng"), 0)
+	wantMarks(typeLines(atNomineePicker(t, "school"), "Kiều Văn Bảo", "Trần Văn Mít", "Kiều Văn Hải", "Lê Văn Dũng"), 0)
 
 	s := typeLines(atNomineePicker(t, "club"), "Mr Pike").Press("down", "down", "enter")
 	wantNominees(s, "Mr Pike")

@@ -17,7 +17,7 @@ func TestGuests_TypedNameIsAddedAndSentenceMinuted(t *testing.T) {
 }
 
 func TestGuests_TypedMemberIsRefused(t *testing.T) {
-	for _, typed := range []string{"Joan Whitby", "Joan Whitbey", "Joan Whitby Arrived"} {
+	for _, typed := range []string{"Joan Whitby", "Mrs Joan Whitby"} {
 		s := withJoanAbsent(t).Show(ui.AttendanceScreen).Press("right")
 		s.WantNoEvents(func() { s.Press(typed, "enter") })
 		s.Want(typed + " · Not added")

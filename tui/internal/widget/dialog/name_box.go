@@ -46,6 +46,8 @@ func IsSureName(d Dialog, l Line, isEnter bool) bool {
 			return true
 		case p.isInDoubt(), isEnter && fitsAfterTitle(p.names.directory.Find(l.Text)):
 			return false
+		case isEnter && line.Read(l.Text, l.Focus) == line.NewName && p.names.directory.HasFurtherPerson(l.Text):
+			return false
 		}
 		isRefused := p.SelectedRow() >= 0 && len(p.names.match.Entries) <= 1 && p.findsListed() &&
 			p.options[p.shown[p.cursor]].DisabledReason != ""
@@ -54,7 +56,9 @@ func IsSureName(d Dialog, l Line, isEnter bool) bool {
 
 	fm, reading := FormIn(d), line.Read(l.Text, l.Focus)
 	matcher := fm.matchers[fm.focus]
-	isDoubtful := matcher.match(l.Text).likely != "" || fitsAfterTitle(matcher.directory.Find(l.Text))
+	m := matcher.directory.Find(l.Text)
+	isDoubtful := matcher.match(l.Text).likely != "" || fitsAfterTitle(m) ||
+		(m.Fit < who.Partial && matcher.directory.HasFurtherPerson(l.Text))
 	isName := reading == line.Answer || reading == line.NewName
 	return isName && !l.IsInDoubt && !isDoubtful && fm.nameWarning(fm.focus, l.Text) == nil
 }

@@ -43,6 +43,10 @@ var (
 		"Dòng này gõ khi còn câu hỏi chưa trả lời, nên có thể dành cho ô khác.",
 		"You typed this past a question, so it may be meant for another box.",
 	}
+	NameSponsorWaits = lang.Text{
+		"Nếu là người giới thiệu, hãy trả lời dòng trước đã: Shift+F4.",
+		"For a proposer, answer the earlier line first: Shift+F4.",
+	}
 	NameNeedsF9 = lang.Text{"Nếu là tên: F9, khi phòng không xem.", "For a name: F9, out of the room's sight."}
 
 	NameIsNew        = lang.Text{"Tên mới: %s", "New name: %s"}

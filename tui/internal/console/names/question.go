@@ -5,16 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/slice"
-	"thuky/tui/internal/console/typing"
 	"thuky/tui/internal/parse/line"
-	"thuky/tui/internal/screen/attendance"
-	"thuky/tui/internal/screen/nominations"
-	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -201,116 +194,6 @@ func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
 	return ui.OpenDialog{Dialog: q}
 }
 
-// recordOf returns the record that choosing o would save, and reports whether there is one.
-func recordOf(c *ui.Context, o dialog.Option) (_ ui.Record, exists bool) {
-	if o.Chosen || o.DisabledReason != "" {
-		return ui.Record{}, false
-	}
-	if later, ok := o.Result.(ui.WithContext); ok {
-		o.Result = later(c)
-	}
-	record, exists := o.Result.(ui.Record)
-	return record, exists
-}
-
-// readingOfAll returns the reading of l that records the guess for each of parts, its names. It reports false
-// if one has no guess, or if the meeting would refuse them together.
-func readingOfAll(c *ui.Context, l meeting.NameLine, parts []string) (all dialog.Option, exists bool) {
-	var labels, public []string
-	var bodies []meeting.Body
-	for _, part := range parts {
-		l.Text = part
-		r := read(c, l)
-		at := slices.IndexFunc(r.Rows, func(o dialog.Option) bool { return o.Label == r.Guess })
-		if at < 0 {
-			return all, false
-		}
-		record, isRecord := recordOf(c, r.Rows[at])
-		if !isRecord {
-			return all, false
-		}
-
-		labels, public = append(labels, r.Guess), append(public, cmp.Or(r.Rows[at].PublicLabel, r.Guess))
-		bodies, l.At = append(bodies, record.Bodies...), l.At+1
-	}
-	if bodies == nil {
-		return all, false
-	}
-
-	all.Label, all.PublicLabel = strings.Join(labels, " + "), strings.Join(public, " + ")
-	all.Result = ui.RecordOf(bodies...)
-	_, err := c.Preview(bodies...)
-	return all, err == nil
-}
-
-// pickerFor returns the picker that reads l, which must not be for a guest.
-func pickerFor(c *ui.Context, l meeting.NameLine) *dialog.Pick {
-	c, e := withListOpen(c, l.List)
-	switch {
-	case e != nil:
-		return nominations.NomineePickerAfter(c.About(e), e, nomineesBefore(c, l))
-	case l.List == meeting.TellerList:
-		return attendance.TellerPicker(c, isHead(l), l.Text)
-	case l.Leads && c.Meeting.RunningItem() != nil:
-		return speakers.AddressPicker(c, c.Meeting.RunningItem())
-	}
-	return speakers.Picker(c)
-}
-
-// read returns the names that l may be. If a line among the nominees has other words, or was typed after Tab, it
-// may also name the proposer of the nominee before it.
-func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
-	if l.List == meeting.GuestList {
-		return attendance.ReadGuests(c, l.Text)
-	}
-
-	c, e := withListOpen(c, l.List)
-	r := pickerFor(c, l).ReadNames(c.Frame, l.Text)
-	if e == nil || (r.IsOneName && !l.IsStray) {
-		return r
-	}
-
-	for _, row := range nominations.ProposerRows(c.About(e), e, nomineesBefore(c, l), l.Text) {
-		if !slices.ContainsFunc(r.Rows, func(o dialog.Option) bool { return o.Label == row.Label }) {
-			r.Rows = append(r.Rows, row)
-		}
-	}
-	return r
-}
-
-// withListOpen returns c as it would be if list, which may have been closed, were open. It also returns the
-// election of list, or nil if it has none.
-func withListOpen(c *ui.Context, list meeting.NameList) (*ui.Context, *meeting.Election) {
-	e := c.Meeting.Election(meeting.ID(list))
-	if e == nil || !e.Closed {
-		return c, e
-	}
-	reopened, err := c.Preview(meeting.NominationsReopened{Election: e.ID})
-	if err != nil {
-		return c, e
-	}
-	open := *c
-	open.Meeting = reopened
-	return &open, reopened.Election(e.ID)
-}
-
-// nomineesBefore returns how many nominees precede l, because a proposer belongs to the last of them. It
-// returns 0 if a name line lies between, whose proposer that may be.
-func nomineesBefore(c *ui.Context, l meeting.NameLine) int {
-	for _, other := range c.NameLines() {
-		if other.Key == l.Key {
-			break
-		}
-		if isParagraph(other) && other.List == l.List && other.At == l.At {
-			return 0
-		}
-	}
-	return l.At
-}
-
-// isHead reports whether l was typed for the head teller, and no earlier line has taken that role.
-func isHead(l meeting.NameLine) bool { return l.List == meeting.TellerList && l.Leads && l.At == 0 }
-
 func titleFor(l meeting.NameLine) lang.Text {
 	switch {
 	case l.Entry != "":
@@ -338,88 +221,5 @@ func placeOf(c *ui.Context, l meeting.NameLine) string {
 		return c.T(text.NameTypedAfter, m.Guests[l.At-1].Person.Name)
 	default:
 		return c.T(text.NameTypedAfter, m.NomineeName(m.Election(meeting.ID(l.List)).Nominees[l.At-1]))
-	}
-}
-
-// answer returns the request that records the answer about the line of t as one action. If isTaken is true, the
-// paragraph or the entry goes. r, which may be empty, records the entries in its place.
-func (a *Asker) answer(t turn, isTaken bool, r ui.Record) WithContext {
-	return func(c *Context) request.Request {
-		l := t.line
-		added := addedBy(r.Bodies)
-		answered := meeting.NameLineAnswered{Line: l.Key, IsTaken: isTaken}
-		for _, id := range added {
-			answered.Names = append(answered.Names, string(id))
-		}
-
-		isJoint := func(b meeting.Body) bool { return b == meeting.Body(meeting.EventsJoined{}) }
-		bodies := append([]meeting.Body{answered}, slices.DeleteFunc(slices.Clone(r.Bodies), isJoint)...)
-		if moves := movesIntoPlace(c.Meeting, l, added); moves != nil {
-			if _, err := c.Preview(slices.Concat(bodies, moves)...); err == nil { // a speech may have been made
-				bodies = append(bodies, moves...)
-			}
-		}
-
-		a.isStraying = false
-		closeQuestion(c, a.question)
-		return ui.RecordOf(meeting.AsOneAction(bodies...)...).AndThen(a.returnToBox(l, r, t.next))
-	}
-}
-
-// addedBy returns the IDs of the entries that bodies add to a list of names.
-func addedBy(bodies []meeting.Body) (ids []meeting.ID) {
-	for _, b := range bodies {
-		switch b := b.(type) {
-		case meeting.Nominated, meeting.OfficerAdded, meeting.SpeechQueued, meeting.GuestAdded:
-			ids = append(ids, meeting.FieldID(b, meeting.IDField))
-		case meeting.NominatedAll:
-			ids = append(ids, slice.Map(b.Nominees, func(n meeting.NewNominee) meeting.ID { return n.ID })...)
-		}
-	}
-	return ids
-}
-
-// movesIntoPlace returns the payloads that move added, the new entries for l, to the place of l in its list. It
-// returns nil if they belong at the end.
-func movesIntoPlace(m *meeting.Meeting, l meeting.NameLine, added []meeting.ID) []meeting.Body {
-	entries := m.NamesIn(l.List)
-	if len(added) == 0 || l.At >= len(entries) {
-		return nil
-	}
-	if e := m.Election(meeting.ID(l.List)); e != nil {
-		return []meeting.Body{meeting.NomineesOrdered{Election: e.ID, Nominees: slices.Insert(entries, l.At, added...)}}
-	}
-
-	return slice.Map(added, func(id meeting.ID) meeting.Body {
-		switch l.List {
-		case meeting.TellerList:
-			return meeting.OfficerMoved{Officer: id, Before: entries[l.At]}
-		case meeting.SpeakerList:
-			return meeting.SpeechMoved{Speech: id, Before: entries[l.At]}
-		}
-		return meeting.GuestMoved{Guest: id, Before: entries[l.At]}
-	})
-}
-
-// returnToBox returns the request that brings any open box up to date, once names have been recorded for l.
-// It then handles next.
-func (a *Asker) returnToBox(l meeting.NameLine, names ui.Record, next request.Request) WithContext {
-	return func(c *Context) request.Request {
-		top := c.Dialogs.Top()
-		switch {
-		case names.Bodies == nil || c.Dialogs.Traits().NameBox.List != l.List:
-			return next
-		case l.List == meeting.TellerList:
-			if len(c.Meeting.With(meeting.HeadTeller)) > 0 {
-				dialog.FormIn(top).ProposeOption(text.Role, slices.Index(c.Meeting.Roles(), meeting.Teller))
-			}
-			return next
-		}
-
-		c.Dialogs.Close(top)
-		if a.wantsDetails && names.Then != nil {
-			next = typing.Retype{Input: []tea.Msg{dialog.Key{Name: "tab"}.Press()}}
-		}
-		return request.Batch{names.Then, next}
 	}
 }

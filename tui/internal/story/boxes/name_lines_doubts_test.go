@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -204,7 +205,9 @@ func TestNameLines_NameWithVerbMayBeSponsor(t *testing.T) {
 	settle(s, map[string]string{"ông Hải giới thiệu": "Lê Văn Dũng"})
 	wantNominees(s, "@Lê Văn Dũng < Ngô Văn Hải")
 
-	s = typeLines(atNomineePicker(t, "club"), "flora", "proposed by Ada", "Gus seconds that").Press("shift+f4")
+	s = typeLines(atNomineePicker(t, "club"), "flora", "proposed by Ada", "Gus seconds that")
+	s.Want(text.NameSponsorWaits[lang.English])
+	s.Press("shift+f4")
 	settle(s, map[string]string{"proposed by Ada": "Flora Wren", "Gus seconds that": "Flora Wren"})
 	wantNominees(s, "@Flora Wren < Ada Reed ^ Gus Pike")
 }

@@ -1,6 +1,7 @@
 package boxes_test
 
 import (
+	"strconv"
 	"testing"
 
 	"thuky/meeting"
@@ -316,4 +317,24 @@ func TestRetypedName_CorrectsSpellingOfNewName(t *testing.T) {
 
 	s = retype(typeLines(atSpeakers(t, "club"), "Tedd Lake").Press("shift+f4"), "Ted Lake")
 	s.Assert(speakers(s) == "Ted Lake", "the speakers are %s", speakers(s))
+}
+
+// BenchmarkNewNominee measures the Enter that records a new name among many members, and looks for one like it.
+func BenchmarkNewNominee(b *testing.B) {
+	for _, members := range []int{15, 500, 5000} {
+		b.Run(strconv.Itoa(members), func(b *testing.B) {
+			s := story.Open(b, meetingOf(manyNames(members))).Show(ui.NominationsScreen).Sign("+")
+			for b.Loop() {
+				b.StopTimer()
+				s.Program.Type("Nông Xuân Páo")
+				b.StartTimer()
+				s.Program.Press("enter")
+				s.View()
+				b.StopTimer()
+				s.Assert(len(nominees(s.M())) == 1, "nobody is nominated")
+				s.Press("ctrl+z")
+				b.StartTimer()
+			}
+		})
+	}
 }

@@ -156,7 +156,8 @@ func TestGuests_DifferFromMembersByDiacritics(t *testing.T) {
 		isAdded := slices.ContainsFunc(guests, func(g meeting.Guest) bool { return g.Person.Name == typed })
 		s.Assert(isAdded == isGuest, "after %q, the guests are %v", typed, guests)
 		if !isGuest {
-			s.Want("Trùng tên một thành viên")
+			isRefused := strings.Contains(s.Screen(), "Trùng tên một thành viên")
+			s.Assert(isRefused || len(s.M().NameLines()) == 1, "%q is neither refused nor asked about", typed)
 		}
 	}
 }

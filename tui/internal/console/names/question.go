@@ -168,8 +168,8 @@ func (a *Asker) retype(t turn) WithContext {
 	}
 }
 
-// answerWith returns the request that records typed in place of the line of t. If its box would not be sure of
-// typed either, the request asks again.
+// answerWith returns the request that records typed in place of the line of t. If typed may mean several
+// things too, the request asks again.
 func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
 	lines := c.NameLines() // the menu may have changed them since the form opened
 	at := slices.IndexFunc(lines, func(l meeting.NameLine) bool { return l.Key == t.line.Key })
@@ -180,12 +180,16 @@ func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
 		return a.answer(t, false, ui.Record{})
 	}
 
+	isChanged := typed != lines[at].Text
 	t.line = lines[at]
 	t.line.Text, t.line.IsOnlyNames, t.line.IsStray = typed, true, false
 	r := read(withoutName(c.Context, t.line), t.line)
 	q := a.questionAbout(c, t, r)
 	if at := slices.IndexFunc(q.Names, func(o dialog.Option) bool { return o.Label == r.Sure }); at >= 0 {
 		return q.Names[at].Result
+	}
+	if isChanged && r.IsOnlyNames && len(q.Names) == 1 && q.Names[0].IsNewName { // "Pieter van der Merwe"
+		return q.Names[0].Result
 	}
 
 	// The record has none of these words, so only a name answers for them.

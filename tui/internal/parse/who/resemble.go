@@ -65,8 +65,9 @@ func (d *Directory) sharesName(q query, listed []word, isExact bool) bool {
 		return slices.ContainsFunc(q.words, func(w word) bool { return w.key == surname })
 	}
 
-	// "Bob M" or "Bob McLeod" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
-	return strings.HasPrefix(surname, last) || (last[0] == surname[0] && name.Slipped(surname, last))
+	// "Bob M", "Bob McLeod" or "Robert McCloud" for Robert MacLeod, but not "Sam Ball" for Tom Hall.
+	hasGivenName := len(q.words) > 1 && q.words[0].key == listed[0].key
+	return last[0] == surname[0] && (hasGivenName || strings.HasPrefix(surname, last) || name.Slipped(surname, last))
 }
 
 // sharesVietnameseName reports whether q has the given name of listed, and a further sign of that person. The given

@@ -37,6 +37,7 @@ func TestDoubtedName_IsRecordedAsTypedUntilAnswered(t *testing.T) {
 		{"club", "Molly Stoen", "Mary Stone"},
 		{"club", "Mr Pete Vane", "Noreen Vane"},
 		{"club", "Ted L", "Edwin Lake"},
+		{"club", "Allen Burtch", "Allen Birch"},
 		{"club", "Flora Wren-Smith", "Flora Wren"},
 		{"school", "Trần Văn Bảo", "Trần Quốc Bảo"},
 		{"school", "Nguyễn Thu Hà", "Phạm Thu Hà"},
@@ -181,6 +182,12 @@ func TestRetypedName_TakesPlaceOfLine(t *testing.T) {
 	wantNominees(s, "@Edwin Lake + Zoe Quill + @Mary Stone + @Flora Wren")
 	wantTypedLines(s)
 	s.Want("Nominate: Treasurer")
+}
+
+func TestRetypedName_OfUnusualShapeIsNotAskedAboutAgain(t *testing.T) {
+	t.Parallel()
+	s := retype(typeLines(atNomineePicker(t, "club"), "pieter from the floor"), "Pieter van der Merwe")
+	wantNominees(s, "Pieter van der Merwe")
 }
 
 func TestRetypedName_IsAskedAboutIfDoubtful(t *testing.T) {

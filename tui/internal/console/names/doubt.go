@@ -47,11 +47,15 @@ func WithDoubts(c *ui.Context, r ui.Record) ui.Record {
 // isDoubted reports whether the new name typed may stand for a person in directory. A name that was recorded
 // earlier has had its question, unless it is still among marked.
 func isDoubted(directory *who.Directory, typed string, marked []meeting.NameLine) bool {
+	if directory.Resembling(typed) == nil {
+		return false
+	}
+
 	called, _ := who.CutPost(typed)
 	m := directory.Find(called)
 	isSame := func(l meeting.NameLine) bool { return l.Entry != "" && name.Equal(l.Text, typed) }
-	isKnown := m.Fit == who.Sure && m.IsWhole && !slices.ContainsFunc(marked, isSame)
-	return !isKnown && directory.Resembling(typed) != nil
+	isKnown := m.Fit == who.Sure && m.IsWhole
+	return !isKnown || slices.ContainsFunc(marked, isSame)
 }
 
 // newNamesIn returns the nominees, tellers and speakers that bodies add, unless they are linked to a member.

@@ -2,23 +2,18 @@ package text
 
 import "thuky/meeting/lang"
 
-// AnswerNameLines asks about each paragraph that may be a name.
+// AnswerNameLines asks about each doubtful name.
 var AnswerNameLines = &Command{
 	Label:    lang.Text{"trả lời về các dòng có dấu ?", "answer for the ? lines"},
 	Synonyms: lang.Text{"dòng đang chờ, dấu hỏi", "waiting line, doubtful name, question mark"},
 }
 
-// The texts about a paragraph that may be a name.
+// The texts about a doubtful name.
 var (
-	NameLinesNotice = lang.Text{
-		"Dòng có thể là tên: %d. Trả lời: Shift+F4.", "Lines that may be names: %d. Shift+F4 asks.",
-	}
-	NameRowsHint = lang.Text{
+	NameLinesNotice = lang.Text{"Tên chưa rõ: %d. Trả lời: Shift+F4.", "Doubtful names: %d. Shift+F4 asks."}
+	NameRowsHint    = lang.Text{
 		"Dòng có dấu ? đã vào biên bản. Nếu là tên, nhấn Shift+F4.",
 		"A ? line is in the minutes. If it is a name, press Shift+F4.",
-	}
-	NameEntriesNotice = lang.Text{
-		"Tên mới giống tên đã có: %d. Trả lời: Shift+F4.", "New names like listed ones: %d. Shift+F4 asks.",
 	}
 	NameEntriesHint = lang.Text{
 		"Tên có dấu ? là tên mới. Nếu là người đã có, nhấn Shift+F4.",

@@ -224,11 +224,7 @@ func (a *Asker) Notice(c *Context, election meeting.ID) (n typing.NameNotice) {
 	}
 
 	for _, l := range lines {
-		switch {
-		case !isDue[l.List]:
-		case l.Entry != "":
-			n.Entries = append(n.Entries, l.Text)
-		default:
+		if isDue[l.List] {
 			n.Lines = append(n.Lines, l.Text)
 		}
 	}

@@ -42,13 +42,17 @@ var (
 		"Nếu là người giới thiệu, hãy trả lời dòng trước đã: Shift+F4.",
 		"For a proposer, answer the earlier line first: Shift+F4.",
 	}
+	NameSponsorIsUnlisted = lang.Text{
+		"Người giới thiệu không có trong danh sách. Muốn sửa, chọn dòng cuối.",
+		"A proposer or seconder is not listed. To correct that, choose the last row.",
+	}
 	NameNeedsF9 = lang.Text{"Nếu là tên: F9, khi phòng không xem.", "For a name: F9, out of the room's sight."}
 
 	NameIsNew        = lang.Text{"Tên mới: %s", "New name: %s"}
 	NewNameOfWords   = lang.Text{"tên mới (%d chữ)", "new name (words: %d)"}
 	NameIsGuessedNew = lang.Text{"là tên mới", "a new name"}
 	NameIsListed     = lang.Text{"%s (đã có trong danh sách)", "%s (already listed)"}
-	NameIsAnother    = lang.Text{"Gõ tên khác…", "Type another name…"}
+	NameIsAnother    = lang.Text{"Sửa lại, hoặc gõ tên khác…", "Correct it, or type another name…"}
 	NameMeant        = lang.Text{"Bạn muốn ghi ai?", "Whom did you mean?"}
 	NameStaysNew     = lang.Text{"tên mới", "new name"}
 	NameLineIsGone   = lang.Text{

@@ -183,7 +183,7 @@ func (a *Asker) answerWith(c *Context, t turn, typed string) request.Request {
 	isChanged := typed != lines[at].Text
 	t.line = lines[at]
 	t.line.Text, t.line.IsOnlyNames, t.line.IsStray = typed, true, false
-	r := read(withoutName(c.Context, t.line), t.line)
+	r := readRetyped(c.Context, t.line, lines[at].Text)
 	q := a.questionAbout(c, t, r)
 	if at := slices.IndexFunc(q.Names, func(o dialog.Option) bool { return o.Label == r.Sure }); at >= 0 {
 		return q.Names[at].Result

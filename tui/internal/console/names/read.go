@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/who"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/speakers"
@@ -85,6 +86,9 @@ func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
 		return r
 	}
 
+	if nominations.HasUnlistedSponsor(c, e, l.Text) {
+		r.Prompt = cmp.Or(r.Prompt, c.T(text.NameSponsorIsUnlisted))
+	}
 	isListed := func(o dialog.Option) bool { return !o.IsNewName }
 	if followsUnansweredLine(c, l) && slices.ContainsFunc(r.Rows, isListed) {
 		r.Prompt = cmp.Or(r.Prompt, c.T(text.NameSponsorWaits))
@@ -94,6 +98,27 @@ func read(c *ui.Context, l meeting.NameLine) dialog.NameReadings {
 		if !slices.ContainsFunc(r.Rows, func(o dialog.Option) bool { return o.Label == row.Label }) {
 			r.Rows = append(r.Rows, row)
 		}
+	}
+	return r
+}
+
+// readRetyped returns the readings of l, which the secretary has typed in place of the line old. If old names a
+// proposer or a seconder and l does not, the first reading keeps them, and none is sure.
+func readRetyped(c *ui.Context, l meeting.NameLine, old string) dialog.NameReadings {
+	c = withoutName(c, l)
+	r := read(c, l)
+	before, _ := who.CutSponsors(old)
+	now, _ := who.CutSponsors(l.Text)
+	hadSponsor := before.Nominees != "" && before.Proposer+before.Seconder != ""
+	if c.Meeting.Election(meeting.ID(l.List)) == nil || !hadSponsor || now.Nominees != l.Text {
+		return r
+	}
+
+	l.Text = strings.Replace(old, before.Nominees, l.Text, 1)
+	whole := read(c, l)
+	if at := slices.IndexFunc(whole.Rows, func(o dialog.Option) bool { return o.Label == whole.Guess }); at >= 0 {
+		r.Rows, r.Guess, r.Sure = slices.Insert(r.Rows, 0, whole.Rows[at]), whole.Guess, ""
+		r.Prompt = cmp.Or(r.Prompt, whole.Prompt)
 	}
 	return r
 }

@@ -190,6 +190,19 @@ func TestRetypedName_OfUnusualShapeIsNotAskedAboutAgain(t *testing.T) {
 	wantNominees(s, "Pieter van der Merwe")
 }
 
+func TestRetypedName_KeepsSponsorOfLine(t *testing.T) {
+	t.Parallel()
+	s := retype(typeLines(atNomineePicker(t, "club"), "Ada nominates Ted"), "Edwin Lake")
+	wantNominees(s.Press("ctrl+y"), "@Edwin Lake < Ada Reed")
+}
+
+func TestRetypedName_CorrectsUnlistedSponsor(t *testing.T) {
+	t.Parallel()
+	s := typeLines(atNomineePicker(t, "club"), "Flora, proposed by Ted")
+	s.WantWrapped(text.NameSponsorIsUnlisted[lang.English])
+	wantNominees(retype(s, "Flora, proposed by Edwin").Press("ctrl+y"), "@Flora Wren < Edwin Lake")
+}
+
 func TestRetypedName_IsAskedAboutIfDoubtful(t *testing.T) {
 	t.Parallel()
 	s := retype(typeLines(atSpeakers(t, "club"), "the lady from plot nine"), "Tandy")

@@ -121,6 +121,9 @@ func (p *Pick) ReadNames(f widget.Frame, typed string) (r NameReadings) {
 			r.Guess = ""
 		}
 	}
+	if r.IsOneName { // "Katherine Boyle" is as near to Catherine Boyle as to Katherine Doyle
+		r.Rows = p.withRowsOf(f, r.Rows, p.names.directory.Resembling(typed), typed)
+	}
 	r.Rows = append(r.Rows, slices.DeleteFunc(rows, func(o Option) bool { return !o.IsNewName })...)
 	return r
 }

@@ -44,8 +44,8 @@ func WithDoubts(c *ui.Context, r ui.Record) ui.Record {
 	return r
 }
 
-// isDoubted reports whether the new name typed may stand for a person in directory. A name that was recorded
-// earlier has had its question, unless it is still among marked.
+// isDoubted reports whether the new name typed may stand for a person in directory. It reports false for a name
+// that was recorded earlier, unless that name is still among marked.
 func isDoubted(directory *who.Directory, typed string, marked []meeting.NameLine) bool {
 	if directory.Resembling(typed) == nil {
 		return false

@@ -102,7 +102,6 @@ func (a *Asker) isAsking(c *Context) bool { return a.question != nil && c.Dialog
 func (a *Asker) BehindQuestion(dialogs *dialog.Stack) dialog.Dialog {
 	behind := dialogs.Clone()
 	behind.Close(a.question)
-	behind.Close(a.retyping)
 	return behind.Top()
 }
 

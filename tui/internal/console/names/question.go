@@ -163,7 +163,7 @@ func (a *Asker) retype(t turn) WithContext {
 			return WithContext(func(c *Context) request.Request { return a.answerWith(c, t, typed) }), nil
 		}
 
-		a.isStraying, a.retyping = false, c.FieldForm(c.T(text.NameMeant), field, submit).AsOneOff()
+		a.isStraying, a.retyping = false, c.FieldForm(c.T(text.NameMeant), field, submit)
 		return ui.OpenDialog{Dialog: a.retyping}
 	}
 }

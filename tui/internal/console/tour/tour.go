@@ -156,7 +156,7 @@ func tipBeforeVote(c *ui.Context, f Focus, e *meeting.Election) string {
 	switch {
 	case len(c.NameLines()) > 0 && f.Dialog == nil, len(c.NameLines()) > 0 && isInBox:
 		return c.T(text.TourPress, "Shift+F4", c.T(text.TourAsksAboutLine))
-	case len(c.NameLines()) > 0 && f.Dialog.Traits().IsOneOff && !f.Dialog.Traits().IsForm:
+	case len(c.NameLines()) > 0 && f.Dialog.Traits().IsOneOff:
 		return c.T(text.TourPress, "Del", c.T(text.TourDeletesLine))
 	case m.Phase() == meeting.Ended, running > ballot, m.IsPostponed(e), m.Vacancy(e) != nil:
 		return press(c, f, "Ctrl+Z", text.TourUndoes)

@@ -20,6 +20,8 @@ func choiceErrands() []scenario {
 		errand("nominations.optionForm", listed, showing(ui.NominationsScreen, "ctrl+e", "enter")),
 		errand("dialog.NameQuestion", storytest.OpenNominations(2),
 			showing(ui.NominationsScreen, story.Sign("+")), pressing("una de Voss", "enter")),
+		errand("names.retype", storytest.OpenNominations(2), showing(ui.NominationsScreen, story.Sign("+")),
+			pressing("una de Voss", "enter", "down", "down", "down", "down", "enter")),
 		errand("nominations.askAboutBallotLine", storytest.OpenNominations(2),
 			showing(ui.NominationsScreen, story.Sign("+")), pasting("Lê Văn Gió", "Không chọn ai"), pressing("f4")),
 	}
